@@ -2,6 +2,7 @@
 const [role, first = '', second = ''] = process.argv.slice(2);
 
 if (role === 'server') (await import('../demo/playground/site.ts')).runServer(first, second);
+else if (role === 'server-test') (await import('../demo/playground/site.ts')).configuredPort(first);
 else if (role === 'client') (await import('../demo/playground/site.ts')).runClient(first);
 else if (role === 'cleaner') await (await import('../demo/pretended/cleaner.ts')).runCleaner();
 else if (role === 'inside') {

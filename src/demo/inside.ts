@@ -32,10 +32,10 @@ export async function runInside(): Promise<number> {
 async function tellStory(request: StoryRequest): Promise<void> {
   const timers = timersOf(request.timers);
   const live = process.stdout.isTTY === true && request.output === 'live' && process.env['TERM'] !== 'dumb';
-  process.stdout.write(`${introduction(timers, '').join('\n')}\n`);
+  process.stdout.write(`${introduction(request.mode, timers).join('\n')}\n`);
   const screen = openScreen(bootTimeUs, live);
   process.on('exit', () => screen.close());
-  const stage = await openStage(timers, screen);
+  const stage = await openStage(request.mode, timers, screen);
   const scenes = await playStory(stage);
   screen.block(summary(scenes));
   await send({

@@ -5,12 +5,24 @@ export interface DemoTimers {
   readonly deadtimeMs: number;
 }
 
+/** The timers that `pairbeat init` chooses on a good network. */
+export const initTimers: DemoTimers = { keepaliveMs: 500, deadtimeMs: 2000 };
+
+/** Returns a sentence that states the timers, and whether they are those of `pairbeat init`. */
+export function timersSentence({ keepaliveMs, deadtimeMs }: DemoTimers): string {
+  const times = `The keepalive is ${keepaliveMs} ms and the deadtime ${deadtimeMs} ms`;
+  return keepaliveMs === initTimers.keepaliveMs && deadtimeMs === initTimers.deadtimeMs
+    ? `${times}, as "pairbeat init" sets them.`
+    : `${times}, but "pairbeat init" sets ${initTimers.keepaliveMs} ms and ${initTimers.deadtimeMs} ms.`;
+}
+
 export type DemoMode = 'crm' | 'haresources';
 
-/** The story in the terminal: a crash, a failback and two handovers. */
+/** The story in the terminal: a crash and planned moves, and in crm mode also a fault of the passive host. */
 export interface StoryRequest {
   readonly kind: 'story';
   readonly timers: DemoTimers | 'seed';
+  readonly mode: DemoMode;
   readonly keep: boolean;
   readonly output: 'live' | 'plain' | 'none';
 }

@@ -1,6 +1,6 @@
 /**
- * The configuration of the pair behind the demo's page: two links, a ping node, a fence device, and a monitored web
- * server on a service address.
+ * The configuration of the pair behind the demo's page, and of the story in crm mode: two links, a ping node, a fence
+ * device, and a monitored web server on a service address. The CIB has the names that `pairbeat init` gives.
  */
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -9,8 +9,11 @@ import type { DemoMode } from '../../protocol/demo.ts';
 import type { Host } from '../lab/host.ts';
 import { program } from '../lab/pair.ts';
 import { type SeedOptions, seedAddress } from '../lab/seed.ts';
+import { installSiteTest, shellWord, siteFileIn } from './site-fault.ts';
 
 export const serverPidFile = '/run/website.pid';
+const haDir = '/etc/ha.d';
+export const siteFile = siteFileIn(haDir);
 const clientAddress = '192.168.1.200';
 
 export const newAuthkeys = (): string => `auth 1\n1 sha256 ${randomBytes(32).toString('hex')}\n`;
@@ -32,6 +35,7 @@ export function configure(hosts: readonly Host[], mode: DemoMode, timers: SeedOp
       });
     }
     host.writeFile('resource.d/website', websiteScript(), 0o755);
+    installSiteTest(host.configurationDirectory, haDir);
   }
 }
 
@@ -76,7 +80,7 @@ const cib = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacem
     </crm_config>
     <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
     <resources>
-      <group id="web">
+      <group id="service">
         <primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">
           <instance_attributes id="address-instance_attributes">
             <nvpair id="address-instance_attributes-ip" name="ip" value="${seedAddress}"/>
@@ -97,10 +101,10 @@ const cib = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacem
       </primitive>
     </resources>
     <constraints>
-      <rsc_location id="web-prefers-node1" rsc="web" node="node1" score="50"/>
-      <rsc_location id="web-needs-network" rsc="web">
-        <rule id="web-needs-network-rule" score="-INFINITY">
-          <expression id="web-needs-network-rule-expression" attribute="pingd" operation="eq" value="0"/>
+      <rsc_location id="service-first-node" rsc="service" node="node1" score="1"/>
+      <rsc_location id="service-needs-network" rsc="service">
+        <rule id="service-needs-network-rule" score="-INFINITY">
+          <expression id="service-needs-network-rule-expression" attribute="pingd" operation="eq" value="0"/>
         </rule>
       </rsc_location>
     </constraints>
@@ -116,8 +120,6 @@ const cib = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacem
 </cib>
 `;
 
-export const shellWord = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
-
 const websiteScript = (): string => `#!/bin/sh
 # Starts, stops and checks the demo's web server.
 runs() { [ -s ${serverPidFile} ] && read -r pid < ${serverPidFile} && [ -e "/proc/$pid/exe" ]; }
@@ -125,7 +127,7 @@ case "$1" in
   start)
     runs && exit 0
     rm -f ${serverPidFile}
-    setsid ${program('demo', 'server', '0.0.0.0', serverPidFile).map(shellWord).join(' ')} </dev/null >/var/log/website 2>&1 &
+    setsid ${program('demo', 'server', siteFile, serverPidFile).map(shellWord).join(' ')} </dev/null >/var/log/website 2>&1 &
     until runs; do
       [ -e "/proc/$!/exe" ] || exit 1
       sleep 0.02

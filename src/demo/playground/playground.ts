@@ -16,6 +16,7 @@ import { installCommands } from '../lab/shell.ts';
 import { setPortsForwarding } from '../lab/switch-port.ts';
 import { configure, serverPidFile } from './configuration.ts';
 import { type Answer, type Control, plugControl, pressControl } from './controls.ts';
+import { siteFaultControl } from './site-fault.ts';
 
 interface Cable {
   readonly id: string;
@@ -100,6 +101,7 @@ export class Playground {
         };
       }),
       { id: 'kill-service', label: 'Kill the web server', group: 'Service', act: () => this.killServer() },
+      ...this.lab.hosts.map((host) => siteFaultControl(host.name, host.storage)),
     ];
   }
 

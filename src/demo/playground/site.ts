@@ -1,5 +1,5 @@
 /** The two ends of the demo's web site: the server that the pair manages, and the client that keeps asking it. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, get } from 'node:http';
 import { hostname } from 'node:os';
 import { askEveryMs } from './answer-log.ts';
@@ -8,9 +8,24 @@ import type { Answer } from './controls.ts';
 /** Shorter than the second after which TCP repeats its first packet, so that a lost request stays unanswered. */
 const timeoutMs = 900;
 
-/** Answers every request with the node's name. The file appears once the server listens. */
-export function runServer(address: string, pidFile: string): void {
-  createServer((_request, response) => response.end(`${hostname()}\n`)).listen(80, address, () =>
+/** Returns the port of the file's line `listen PORT`. If the file has an error, this reports it and ends the process. */
+export function configuredPort(file: string): number {
+  let error: string;
+  try {
+    const [name, ...values] = readFileSync(file, 'utf8').trim().split(/\s+/);
+    const port = Number(values.join(' '));
+    if (name === 'listen' && Number.isInteger(port) && port > 0 && port < 65_536) return port;
+    error = name === 'listen' ? 'invalid port' : `unknown directive "${name}"`;
+  } catch (cause) {
+    error = `error ${(cause as NodeJS.ErrnoException).code}`;
+  }
+  process.stderr.write(`${error} in ${file}\n`);
+  return process.exit(1);
+}
+
+/** Answers every request with the node's name. The PID file appears once the server listens. */
+export function runServer(file: string, pidFile: string): void {
+  createServer((_request, response) => response.end(`${hostname()}\n`)).listen(configuredPort(file), '0.0.0.0', () =>
     writeFileSync(pidFile, `${process.pid}\n`),
   );
 }

@@ -1,6 +1,6 @@
 /**
  * The nodes of the demo without namespaces: two real daemons that talk over the loopback device, each with its
- * directories below a temporary one. Their address is only a file.
+ * directories below a temporary one. Their address and their web server are only files.
  */
 import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
@@ -11,8 +11,9 @@ import type { DemoMode } from '../../protocol/demo.ts';
 import { program } from '../lab/pair.ts';
 import { cleanEnvironment } from '../lab/processes.ts';
 import type { SeedOptions } from '../lab/seed.ts';
-import { newAuthkeys, shellWord, writeFirstCib } from '../playground/configuration.ts';
+import { newAuthkeys, writeFirstCib } from '../playground/configuration.ts';
 import { directoryVariables } from '../playground/controls.ts';
+import { installSiteTest, shellWord, siteTestLine } from '../playground/site-fault.ts';
 import { killNode, nodeMarker } from './cleaner.ts';
 
 export class PretendedNode {
@@ -20,12 +21,15 @@ export class PretendedNode {
   readonly directory: string;
   /** The file that exists while the node has the address. */
   readonly file: string;
+  /** The file that exists while the node runs the web server. */
+  readonly serverFile: string;
   hasPower = false;
 
   constructor(root: string, name: string) {
     this.name = name;
     this.directory = join(root, name);
     this.file = join(this.directory, 'address');
+    this.serverFile = join(this.directory, 'website');
   }
 
   powerOn(): void {
@@ -43,7 +47,7 @@ export class PretendedNode {
 
   powerOff(): void {
     killNode(this.directory);
-    rmSync(this.file, { force: true });
+    for (const file of [this.file, this.serverFile]) rmSync(file, { force: true });
     this.hasPower = false;
   }
 
@@ -72,17 +76,20 @@ export async function createPretendedPair(mode: DemoMode, timers: SeedOptions): 
   const nodes = [new PretendedNode(root.toString(), 'node1'), new PretendedNode(root.toString(), 'node2')] as const;
   // With a port and a key of its own, the pair does not hear another demo.
   const [haCf, authkeys] = [haCfOf(mode, timers, randomInt(16_940, 30_000)), newAuthkeys()];
-  for (const { name, directory, file } of nodes) {
+  for (const { name, directory, file, serverFile } of nodes) {
     for (const part of ['ha.d/resource.d', 'state', 'log']) mkdirSync(join(directory, part), { recursive: true });
     const write = (path: string, text: string, mode = 0o644) =>
       writeFileSync(join(directory, 'ha.d', path), text, { mode });
     write('ha.cf', haCf);
     write('authkeys', authkeys, 0o600);
     write('nodeinfo', `${name}\n`);
-    write('resource.d/PretendedAddress', addressScript(shellWord(file)), 0o755);
+    write('resource.d/PretendedAddress', markerScript(shellWord(file)), 0o755);
+    const haDir = join(directory, 'ha.d');
+    write('resource.d/website', markerScript(shellWord(serverFile), siteTestLine(haDir)), 0o755);
+    installSiteTest(haDir, haDir);
     if (mode === 'crm') writeFirstCib(join(directory, 'state'), cib);
     else {
-      write('haresources', 'node1 PretendedAddress\n');
+      write('haresources', 'node1 PretendedAddress website\n');
       write('pairbeat.conf', 'monitor_interval 2\n');
     }
   }
@@ -109,9 +116,9 @@ node node1
 node node2
 `;
 
-const addressScript = (file: string): string => `#!/bin/sh
+const markerScript = (file: string, startTest = 'true'): string => `#!/bin/sh
 case "$1" in
-  start) : > ${file} ;;
+  start) ${startTest} || exit 1; : > ${file} ;;
   stop) rm -f ${file} ;;
   status) if [ -e ${file} ]; then echo running; else echo stopped; fi ;;
 esac
@@ -127,11 +134,21 @@ const cib = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacem
     </crm_config>
     <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
     <resources>
-      <primitive id="pretended-address" class="heartbeat" type="PretendedAddress">
-        <operations><op id="pretended-address-monitor-2s" name="monitor" interval="2s"/></operations>
-      </primitive>
+      <group id="service">
+        <primitive id="address" class="heartbeat" type="PretendedAddress">
+          <operations><op id="address-monitor-2s" name="monitor" interval="2s"/></operations>
+        </primitive>
+        <primitive id="website" class="heartbeat" type="website">
+          <operations><op id="website-monitor-2s" name="monitor" interval="2s"/></operations>
+        </primitive>
+      </group>
     </resources>
-    <constraints><rsc_location id="prefers-node1" rsc="pretended-address" node="node1" score="50"/></constraints>
+    <constraints><rsc_location id="service-first-node" rsc="service" node="node1" score="1"/></constraints>
+    <rsc_defaults>
+      <meta_attributes id="rsc-options">
+        <nvpair id="rsc-options-resource-stickiness" name="resource-stickiness" value="100"/>
+      </meta_attributes>
+    </rsc_defaults>
   </configuration>
   <status/>
 </cib>

@@ -12,6 +12,7 @@ import {
   pressControl,
   type RunningPair,
 } from '../playground/controls.ts';
+import { siteFaultControl } from '../playground/site-fault.ts';
 import { createPretendedPair, type PretendedNode } from './nodes.ts';
 
 const startTimeoutMs = 180_000;
@@ -60,5 +61,6 @@ function controlsOf(nodes: readonly PretendedNode[]): Control[] {
   return [
     ...nodes.map((node) => plugControl(node.name, node.hasPower, (isIn) => (isIn ? node.powerOn() : node.powerOff()))),
     { id: 'kill-service', label: 'Remove the PRETENDED address', group: 'Service', act: removeAddress },
+    ...nodes.map(({ name, directory }) => siteFaultControl(name, directory)),
   ];
 }

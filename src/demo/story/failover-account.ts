@@ -37,9 +37,12 @@ export async function accountOf(host: Host, sinceUs: number): Promise<FailoverAc
 /** Builds the description up to the start of the address, which is all that the client sees. */
 function accountFrom(records: readonly JournalRecord[], sinceUs: number): FailoverAccount | undefined {
   const ofAddress = records.filter((record) => !('index' in record) || record.index === 0);
-  const served = ofAddress.findLast((record) => record.kind === 'operationResult' && record.action === 'start');
+  // In crm mode every resource has the index 0, and only the address is announced.
+  const served = ofAddress.findLast(
+    (record) => record.kind === 'operationResult' && record.action === 'start' && record.announcedUs !== undefined,
+  );
   if (served?.kind !== 'operationResult' || served.announcedUs === undefined || served.us < sinceUs) return undefined;
-  const report = failovers(ofAddress, served.us).at(-1);
+  const report = failovers(ofAddress.slice(0, ofAddress.indexOf(served) + 1), served.us).at(-1);
   if (report === undefined || report.totalMs === 0) return undefined;
   return { report, announcedUs: served.announcedUs, zeroUs: served.announcedUs - report.totalMs * 1000 };
 }

@@ -6,6 +6,11 @@ import { sleep } from '../lab/machine.ts';
 import { installCommands } from '../lab/shell.ts';
 import type { Stage } from './story.ts';
 
+const suggestions = {
+  crm: 'pairbeat move, pairbeat standby, pairbeat online',
+  haresources: 'cl_status rscstatus, hb_standby, hb_takeover',
+} as const;
+
 export async function keepPlaying(stage: Stage): Promise<void> {
   const { screen, lab } = stage;
   for (const host of lab.hosts) installCommands(host);
@@ -13,7 +18,7 @@ export async function keepPlaying(stage: Stage): Promise<void> {
   screen.block([
     '  The pair stays up. In another terminal, a shell on a node:',
     '      pairbeat demo --shell node1',
-    '  There: pairbeat status, cl_status rscstatus, hb_standby, hb_takeover, ip address, tail /var/log/ha-log',
+    `  There: pairbeat status, ${suggestions[stage.mode]}, ip address, tail /var/log/ha-log`,
     keys
       ? '  Here: 1 or 2 cuts the power of that node or gives it back; s relieves the owner; q ends everything.'
       : '  Ctrl-C (or SIGTERM) ends everything.',
@@ -49,12 +54,18 @@ async function togglePower({ lab, pair, screen }: Stage, name: string): Promise<
   screen.event(`${name} has power again, heartbeat starts`);
 }
 
-async function relieveOwner({ lab, pair, probe, screen }: Stage): Promise<void> {
+async function relieveOwner({ mode, lab, pair, probe, screen }: Stage): Promise<void> {
   const now = lab.nowUs();
   const owner = (await probe.owners(now - 50_000)).at(-1)?.owner;
   const host = lab.hosts.find((one) => one.name === owner);
   if (host === undefined) return;
-  screen.event(`hb_standby on ${host.name}`);
-  await pair.run(host, 'hb_standby');
+  if (mode === 'crm') {
+    screen.event(`pairbeat move on ${host.name}`);
+    // The move is not awaited, so that the keys work while it waits for its result.
+    void pair.run(host, 'pairbeat', 'move').then(({ stdout, stderr }) => screen.block([`${stdout}${stderr}`]));
+  } else {
+    screen.event(`hb_standby on ${host.name}`);
+    await pair.run(host, 'hb_standby');
+  }
   await sleep(50);
 }

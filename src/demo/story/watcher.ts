@@ -23,16 +23,18 @@ export class Watcher {
   private readonly lab: Lab;
   private readonly pair: Pair;
   private readonly screen: Screen;
+  private readonly servicesOn: (host: Host) => string[];
   private readonly known = new Map<string, Known>();
   private lastOwner: string | undefined;
   private answering: string | undefined;
   private silentSinceUs: number | undefined;
   private running = false;
 
-  constructor(lab: Lab, pair: Pair, screen: Screen) {
+  constructor(lab: Lab, pair: Pair, screen: Screen, servicesOn: (host: Host) => string[]) {
     this.lab = lab;
     this.pair = pair;
     this.screen = screen;
+    this.servicesOn = servicesOn;
   }
 
   begin(): void {
@@ -114,7 +116,7 @@ export class Watcher {
       power: host.running,
       state,
       owns: host.running && this.answering === host.name,
-      services: host.running && this.pair.httpdRuns(host) ? ['httpd'] : [],
+      services: host.running ? this.servicesOn(host) : [],
       ...(heard === undefined ? {} : { heardAgoMs: heard + (this.lab.nowUs() - seen!.atUs) / 1000 }),
     };
   }

@@ -1,8 +1,10 @@
 /** Runs `pairbeat demo` as its users do: from a copy of the packed files, without root, and through its HTTP interface. */
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { eventually } from '../../../src/demo/lab/expect.ts';
 import type { DemoStart } from '../../../src/protocol/demo.ts';
 import {
@@ -31,7 +33,8 @@ export class Installation {
       cpSync(join(root, path), join(this.folder, path), { recursive: true, filter: (name) => !name.endsWith('.map') });
     chmodSync(this.folder, 0o755);
     mkdirSync(this.home);
-    chmodSync(this.home, 0o777);
+    // Without the sticky bit, which /tmp has too, the nodes would refuse to run their tests in `ready.d`.
+    chmodSync(this.home, 0o1777);
   }
 
   /** Starts the command in a process group of its own, as a shell does. */
@@ -45,6 +48,16 @@ export class Installation {
     });
     this.children.push(child);
     return child;
+  }
+
+  /** Plays the story to its end. */
+  async play(
+    args: readonly string[],
+    environment?: Readonly<Record<string, string>>,
+  ): Promise<{ readonly code: number | null; readonly output: string }> {
+    const child = this.spawn(['demo', ...args], environment);
+    const [output, [code]] = await Promise.all([text(child.stdout!), once(child, 'exit')]);
+    return { code, output };
   }
 
   async startWeb(args: readonly string[], environment?: Readonly<Record<string, string>>): Promise<RunningDemo> {

@@ -1,7 +1,14 @@
 /** `pairbeat demo`: checks the options, and prints what src/demo reports. The story draws its own picture. */
 import { type Command, Option } from 'commander';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import type { DemoMode, DemoRequest, DemoStart, DemoTimers } from '../../../protocol/demo.ts';
+import {
+  type DemoMode,
+  type DemoRequest,
+  type DemoStart,
+  type DemoTimers,
+  initTimers,
+  timersSentence,
+} from '../../../protocol/demo.ts';
 import { parseListenAddress } from '../../../protocol/serve-options.ts';
 import { fail, succeed, warn } from '../../common/report.ts';
 import { type CommonOptions, invocationOf, type Session, withCommonOptions } from '../session.ts';
@@ -16,9 +23,8 @@ interface Options extends CommonOptions {
   readonly shell?: string;
 }
 
-const storyTimers = '100/300';
-/** The page's pair runs for a long time beside a browser, and without real-time priority. */
-const webTimers = '250/4000';
+const defaultTimers = `${initTimers.keepaliveMs}/${initTimers.deadtimeMs}`;
+const haresourcesStoryTimers = '100/300';
 
 export function addDemo(program: Command, session: Session): void {
   const command = program
@@ -26,12 +32,10 @@ export function addDemo(program: Command, session: Session): void {
     .description('run a pair on this machine and watch it fail over; needs no privileges')
     .option('--web', 'run the pair until Ctrl-C, with a web page on which you can break it')
     .option('--listen <address>', 'with --web: loopback address and port (default: 127.0.0.1 and a free port)')
-    .addOption(
-      new Option('--mode <mode>', 'with --web: the mode of the pair (default: crm)').choices(['crm', 'haresources']),
-    )
+    .addOption(new Option('--mode <mode>', 'the mode of the pair (default: crm)').choices(['crm', 'haresources']))
     .option(
       '--timers <times>',
-      `KEEPALIVE/DEADTIME in milliseconds, or seed for those of Heartbeat's example (default: ${storyTimers}, with --web ${webTimers})`,
+      `KEEPALIVE/DEADTIME in milliseconds, or seed for those of Heartbeat's example (default: ${defaultTimers}, for the story in haresources mode ${haresourcesStoryTimers})`,
     )
     .option('--keep', 'leave the pair running afterwards')
     .option('--plain', 'print lines instead of a picture that moves')
@@ -45,7 +49,9 @@ export function addDemo(program: Command, session: Session): void {
     // Earlier releases printed only `command`.
     const print = (data: object, text: string): number =>
       succeed(invocation, { command: 'npm run demo', ...data }, () => text);
-    const outcome = await session.services.demo(request.value, (start) => print(start, startText(start)));
+    const outcome = await session.services.demo(request.value, (start) =>
+      print(start, startText(start, request.value)),
+    );
     if (!outcome.ok) return session.finish(fail(invocation, outcome.problem));
     const { exitCode, ...measured } = outcome.value;
     if (measured.scenes !== undefined) print(measured, '');
@@ -63,14 +69,15 @@ function requestOf(options: Options): Result<DemoRequest> {
       ? success({ kind: 'shell', node: options.shell })
       : usage(`--shell cannot be combined with --${other}.`);
   }
-  const timers = parseTimers(options.timers ?? (options.web ? webTimers : storyTimers));
+  const { mode = 'crm' } = options;
+  const preset = mode === 'haresources' && !options.web ? haresourcesStoryTimers : defaultTimers;
+  const timers = parseTimers(options.timers ?? preset);
   if (!timers.ok) return timers;
   if (!options.web) {
-    const other = firstGiven('listen', 'mode');
-    if (other !== undefined) return usage(`--${other} needs --web.`);
+    if (options.listen !== undefined) return usage('--listen needs --web.');
     if (options.keep && options.json) return usage('--keep cannot be combined with --json. Use --web --json.');
     const output = options.json ? 'none' : options.plain ? 'plain' : 'live';
-    return success({ kind: 'story', timers: timers.value, keep: options.keep === true, output });
+    return success({ kind: 'story', timers: timers.value, mode, keep: options.keep === true, output });
   }
   const other = firstGiven('keep', 'plain');
   if (other !== undefined) return usage(`--web cannot be combined with --${other}.`);
@@ -79,7 +86,7 @@ function requestOf(options: Options): Result<DemoRequest> {
     return usage(
       `--listen takes a loopback address and a port (127.0.0.1:8080), not '${options.listen}'. From another machine, use "ssh -L".`,
     );
-  return success({ kind: 'web', timers: timers.value, mode: options.mode ?? 'crm', ...endpoint });
+  return success({ kind: 'web', timers: timers.value, mode, ...endpoint });
 }
 
 function parseTimers(text: string): Result<DemoTimers | 'seed'> {
@@ -93,15 +100,16 @@ function parseTimers(text: string): Result<DemoTimers | 'seed'> {
   return success({ keepaliveMs, deadtimeMs });
 }
 
-function startText({ url, user, password, mode, runDirs, pretended }: DemoStart): string {
+function startText({ url, user, password, mode, runDirs, pretended }: DemoStart, request: DemoRequest): string {
   const about =
     pretended === undefined
       ? `Two nodes run in ${mode} mode, with a web server and its address. Only their power switch is pretended.`
       : `Two real daemons run in ${mode} mode over the loopback device. Their address is PRETENDED: a file.
   This machine gives the demo no namespaces: ${pretended}.`;
   const explore = pretended === undefined ? 'pairbeat demo --shell node1' : `pairbeat status --run-dir ${runDirs[0]}`;
+  const timers = request.kind === 'web' && request.timers !== 'seed' ? `\n  ${timersSentence(request.timers)}` : '';
   return `
-  ${about}
+  ${about}${timers}
 
   Open      ${url}
   User      ${user}

@@ -475,7 +475,7 @@ it('pairbeat demo refuses options that make no sense', async () =>
   golden('demo', [
     'demo --timers fast',
     'demo --timers 300/100',
-    'demo --mode crm',
+    'demo --listen 127.0.0.1:8080',
     'demo --web --mode other',
     'demo --web --listen 8080',
     'demo --web --listen 192.0.2.1:8080',
@@ -484,6 +484,21 @@ it('pairbeat demo refuses options that make no sense', async () =>
     'demo --shell node1 --web',
     'demo --shell node1',
   ]));
+
+it.each([
+  ['demo', { kind: 'story', mode: 'crm', timers: { keepaliveMs: 500, deadtimeMs: 2000 } }],
+  ['demo --mode haresources', { kind: 'story', mode: 'haresources', timers: { keepaliveMs: 100, deadtimeMs: 300 } }],
+  ['demo --web --mode haresources', { kind: 'web', timers: { keepaliveMs: 500, deadtimeMs: 2000 } }],
+  ['demo --timers seed', { kind: 'story', mode: 'crm', timers: 'seed' }],
+])('pairbeat %s selects its mode and timers', async (line, expected) => {
+  const requests: unknown[] = [];
+  const demo: PairbeatServices['demo'] = async (request) => {
+    requests.push(request);
+    return { ok: true, value: { exitCode: 0 } };
+  };
+  await run((screen) => runPairbeat(line.split(' '), screen, { ...services, demo }), {});
+  expect(requests).toMatchObject([expected]);
+});
 
 it('pairbeat explain prints one match in full, and lists several', async () =>
   golden('explain', [
