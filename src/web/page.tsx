@@ -3,7 +3,7 @@
  * of its own. Preact inserts every value as text, so no name or message can become markup.
  */
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { modelOf } from '../protocol/model-of-status.ts';
 import type { PageSession, PageView } from '../protocol/web-api.ts';
 import { PageContext, type ProposedAction } from './data/context.ts';
@@ -22,7 +22,8 @@ import { VersionsPanel } from './panels/versions.tsx';
 import { WhatIfPanel } from './panels/what-if.tsx';
 
 export function Page(): JSX.Element {
-  const live = useView();
+  const [token, setToken] = useState<string>();
+  const live = useView(token);
   const { view } = live;
   const [proposed, propose] = useState<ProposedAction>();
   /** Counts the sign-ins, sign-outs and actions, after which every answer is asked for again. */
@@ -31,6 +32,9 @@ export function Page(): JSX.Element {
   // A session may have ended because it was idle, or because the server was restarted.
   const reply = useReply<PageSession>('api/session', `${changes} ${live.isStale} ${view?.revision}`);
   const session = reply?.ok === true ? reply.value : undefined;
+  useEffect(() => {
+    if (session?.user !== undefined) setToken(session.user.token);
+  }, [session?.user?.token]);
   const isStale = live.isStale || view?.own.problem !== undefined;
   const revision = `${view?.revision} ${changes} ${session?.user?.name}`;
   const closeAction = (): void => {

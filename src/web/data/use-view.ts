@@ -18,7 +18,8 @@ const staleAfterMs = 2500;
 /** A connection that has died without a word stays open for minutes, so a silent one is replaced. */
 const reconnectAfterMs = 4000;
 
-export function useView(): LiveView {
+/** A stream has the rights of the session with which it was opened, so another `token` opens a new one. */
+export function useView(token: string | undefined): LiveView {
   const [live, setLive] = useState<LiveView>({ receivedMs: 0, isStale: false });
   useEffect(() => {
     let source: EventSource | undefined;
@@ -44,6 +45,6 @@ export function useView(): LiveView {
       timers.forEach(clearTimeout);
       source?.close();
     };
-  }, []);
+  }, [token]);
   return live;
 }
