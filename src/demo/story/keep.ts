@@ -48,9 +48,14 @@ async function togglePower({ lab, pair, screen }: Stage, name: string): Promise<
     screen.event(screen.paint('dead', `${name} loses its power`), atUs);
     return;
   }
-  await host.boot();
-  installCommands(host);
-  await pair.start(host);
+  try {
+    await host.boot();
+    installCommands(host);
+    await pair.start(host);
+  } catch (error) {
+    // The peer may fence a node that boots within the deadtime.
+    return screen.event(`${name} has not started: ${(error as Error).message}`);
+  }
   screen.event(`${name} has power again, heartbeat starts`);
 }
 
