@@ -1,10 +1,11 @@
-/** Runs `pairbeat demo --web` for the screenshots of the README, and plays one failover with its buttons. */
+/** Runs `pairbeat demo --web` for the screenshots of the README, and plays one failover and one fault with its buttons. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Browser } from 'playwright-core';
 import { eventually, expectTrue } from '../../../src/demo/lab/expect.ts';
 import { program } from '../../../src/demo/lab/pair.ts';
 import type { DemoStart } from '../../../src/protocol/demo.ts';
+import { readinessCard } from './readiness.ts';
 import { healthyVerdict } from './states.ts';
 import { Visit } from './visit.ts';
 
@@ -35,7 +36,8 @@ export async function withDemoAfterFailover(browser: Browser, use: (visit: Visit
 async function playFailover(visit: Visit): Promise<void> {
   await visit.sees('h1', healthyVerdict);
   const answer = await visit.sees('#demo strong', /^node\d answers/);
-  const [lost, survivor] = (await answer.textContent())!.startsWith('node1') ? ['node1', 'node2'] : ['node2', 'node1'];
+  const isFirst = (await answer.textContent())!.startsWith('node1');
+  const [lost, survivor] = isFirst ? (['node1', 'node2'] as const) : (['node2', 'node1'] as const);
   // The plot should show some answers from before the outage.
   await visit.page.waitForTimeout(8000);
   await visit.button(`Pull the plug of ${lost}`).click();
@@ -47,6 +49,8 @@ async function playFailover(visit: Visit): Promise<void> {
   await visit.sees('#topology .link', '% loss');
   // Addresses avoid a node that has just booted, and its first round trips are slow.
   await visit.page.waitForTimeout(25_000);
+  await visit.button(`Break its configuration on ${lost}`).click();
+  await visit.sees(readinessCard(lost), 'not ready');
   await visit.button('1 h').click();
   await visit.openWaterfall(new RegExp(`silence of ${lost}`));
   await visit.openWhy((await visit.page.locator('#resources .disclosure').first().textContent())!);
