@@ -23,8 +23,12 @@ interface Options extends CommonOptions {
   readonly shell?: string;
 }
 
-const defaultTimers = `${initTimers.keepaliveMs}/${initTimers.deadtimeMs}`;
-const haresourcesStoryTimers = '100/300';
+const storyTimers: Readonly<Record<DemoMode, string>> = {
+  crm: `${initTimers.keepaliveMs}/${initTimers.deadtimeMs}`,
+  haresources: '100/300',
+};
+/** The page's pair runs for a long time beside a browser, and without real-time priority. */
+const webTimers = '250/4000';
 
 export function addDemo(program: Command, session: Session): void {
   const command = program
@@ -35,7 +39,7 @@ export function addDemo(program: Command, session: Session): void {
     .addOption(new Option('--mode <mode>', 'the mode of the pair (default: crm)').choices(['crm', 'haresources']))
     .option(
       '--timers <times>',
-      `KEEPALIVE/DEADTIME in milliseconds, or seed for those of Heartbeat's example (default: ${defaultTimers}, for the story in haresources mode ${haresourcesStoryTimers})`,
+      `KEEPALIVE/DEADTIME in milliseconds, or seed for those of Heartbeat's example (default: ${storyTimers.crm}, in haresources mode ${storyTimers.haresources}, with --web ${webTimers})`,
     )
     .option('--keep', 'leave the pair running afterwards')
     .option('--plain', 'print lines instead of a picture that moves')
@@ -70,8 +74,7 @@ function requestOf(options: Options): Result<DemoRequest> {
       : usage(`--shell cannot be combined with --${other}.`);
   }
   const { mode = 'crm' } = options;
-  const preset = mode === 'haresources' && !options.web ? haresourcesStoryTimers : defaultTimers;
-  const timers = parseTimers(options.timers ?? preset);
+  const timers = parseTimers(options.timers ?? (options.web ? webTimers : storyTimers[mode]));
   if (!timers.ok) return timers;
   if (!options.web) {
     if (options.listen !== undefined) return usage('--listen needs --web.');

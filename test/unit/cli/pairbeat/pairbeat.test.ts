@@ -488,7 +488,7 @@ it('pairbeat demo refuses options that make no sense', async () =>
 it.each([
   ['demo', { kind: 'story', mode: 'crm', timers: { keepaliveMs: 500, deadtimeMs: 2000 } }],
   ['demo --mode haresources', { kind: 'story', mode: 'haresources', timers: { keepaliveMs: 100, deadtimeMs: 300 } }],
-  ['demo --web --mode haresources', { kind: 'web', timers: { keepaliveMs: 500, deadtimeMs: 2000 } }],
+  ['demo --web --mode haresources', { kind: 'web', timers: { keepaliveMs: 250, deadtimeMs: 4000 } }],
   ['demo --timers seed', { kind: 'story', mode: 'crm', timers: 'seed' }],
 ])('pairbeat %s selects its mode and timers', async (line, expected) => {
   const requests: unknown[] = [];
