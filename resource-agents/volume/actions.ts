@@ -186,22 +186,14 @@ export async function demote(instance: Instance): Promise<AgentResult> {
   return released;
 }
 
-function tolerating(change: () => void): void {
-  try {
-    change();
-  } catch {
-    // A full /run or a read-only /etc must not fail the stop, because the node would be fenced.
-  }
-}
-
 export async function stop(instance: Instance): Promise<AgentResult> {
   const { context, settings } = instance;
   const endUs = deadlineUs(instance);
   const released = await release(instance);
   if (!isDone(released)) return released;
-  // `pairbeat remove` must not keep a disk whose last writes reached only the peer.
-  if (isDiskless(instance.state()?.disk ?? '') && instance.marker('attached').read() !== undefined)
-    tolerating(() => instance.marker('failed').write(''));
+  // The marker stays if the disk has failed, so that `pairbeat remove` does not keep it. A write could fail the stop.
+  const last = instance.state();
+  if (last !== undefined && !isDiskless(last.disk)) instance.marker('attached').erase();
   // DRBD is busy for as long as a promotion waits for the fence handler.
   while (instance.state() !== undefined) {
     const { reason } = await instance.run('drbdsetup', 'down', drbdName(settings.minor));
@@ -209,8 +201,12 @@ export async function stop(instance: Instance): Promise<AgentResult> {
     if (context.nowUs() > endUs) return failed(reason ?? 'DRBD is still up.');
     await context.sleep(1000);
   }
-  for (const name of markerNames) if (name !== 'failed') instance.marker(name).erase();
-  tolerating(() => context.machine.file(drbdFile(settings.minor)).erase());
+  for (const name of markerNames) if (name !== 'attached') instance.marker(name).erase();
+  try {
+    context.machine.file(drbdFile(settings.minor)).erase();
+  } catch {
+    // A read-only /etc must not fail the stop.
+  }
   await context.detach(() => instance.publishScore());
   return done;
 }

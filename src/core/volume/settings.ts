@@ -75,13 +75,13 @@ export const scoreAttribute = (resource: string): string => `master-${resource}`
 /**
  * The files that last until the instance stops.
  * - `attached`: the time since which the disk has worked. A disk that is missing after that is not attached again.
+ *   If the disk has failed, this file lasts until the next start.
  * - `discard`: the next connection gives up this copy's changes.
  * - `diverged`: DRBD has refused a connection, because both copies have writes of their own.
- * - `failed`: the disk had failed when the instance stopped. This file lasts until the next start.
  * - `force`: the next promotion accepts a copy that may be stale.
  * - `grant`: it names the daemon's incarnation in which this copy was last seen connected and current.
  */
-export const markerNames = ['grant', 'force', 'discard', 'attached', 'diverged', 'failed'] as const;
+export const markerNames = ['grant', 'force', 'discard', 'attached', 'diverged'] as const;
 export type MarkerName = (typeof markerNames)[number];
 export const markerPath = (runDir: string, minor: number, name: MarkerName): string =>
   `${runDir}/volume/${minor}.${name}`;

@@ -213,7 +213,7 @@ it.each([
   await node.perform('monitor');
   node.effects['drbdsetup secondary'] = () => node.show(`Connected Secondary/Secondary ${disk}/UpToDate`);
   expect([await node.perform('stop'), await node.perform('stop')]).toEqual([ocf.success, ocf.success]);
-  expect(node.files.has('/run/volume/100.failed')).toBe(hasFailed);
+  expect(node.files.has('/run/volume/100.attached')).toBe(hasFailed);
 });
 
 it('stops an instance with a failed disk although /run is full', async () => {
@@ -224,6 +224,7 @@ it('stops an instance with a failed disk although /run is full', async () => {
     node.isRunFull = true;
   };
   expect([await node.perform('stop'), node.commands.at(-1)]).toEqual([ocf.success, 'drbdsetup down pairbeat-100']);
+  expect(node.files.has('/run/volume/100.attached')).toBe(true);
 });
 
 it('forgets the permission to force when the peer can serve', async () => {

@@ -50,7 +50,8 @@ export const giveBackSteps: StepTable<{
     async mountAlone(volume) {
       const { id, minor, directory, disks } = volume;
       const [peer = '', device = ''] = Object.entries(disks).find(([name]) => name !== node) ?? [];
-      return existsSync(markerPath(runDir, minor, 'failed'))
+      // The instance has stopped, and has left this marker only if its disk had failed.
+      return existsSync(markerPath(runDir, minor, 'attached'))
         ? failure('volume-kept-disk-failed', { id, node, peer, device, directory })
         : mountAlone(node, volume);
     },

@@ -32,6 +32,7 @@ it('accepts "commit force" as that force', async () => {
     ['-F', 'configure'],
     'primitive old ocf:pairbeat:Volume params uuid=2\nclone old-clone old\ncommit\n',
   );
+  expect(readFileSync(shell.cib, 'utf8')).toContain('old-clone');
   await shell.crm(['configure'], 'delete old-clone old\ncommit force\n');
   expect(readFileSync(shell.cib, 'utf8')).not.toContain('old-clone');
 });

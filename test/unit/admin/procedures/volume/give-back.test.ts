@@ -6,7 +6,7 @@ import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 it("does not mount a disk that has failed before the stop, and names the peer's copy", async () => {
   const runDir = temporaryDirectory();
   mkdirSync(`${runDir}/volume`);
-  writeFileSync(`${runDir}/volume/100.failed`, '');
+  writeFileSync(`${runDir}/volume/100.attached`, '');
   const disks = { node1: `${runDir}/a`, node2: `${runDir}/b` };
   const volume = { id: 'data', minor: 100, directory: `${runDir}/data`, disks, units: [] };
   expect(await giveBackSteps.on({ node: 'node1', runDir } as never).mountAlone(volume as never)).toMatchObject({
