@@ -57,7 +57,7 @@ function story(site: KernelSite): Story {
     },
     'with direct routing, both real servers answer one client': async () => {
       const setUp = page.command('sysctl -w');
-      servers = await Promise.all([201, 202].map((last) => RealServer.up('eth0', `192.168.122.${last}`, 80, setUp)));
+      servers = await Promise.all([211, 212].map((last) => RealServer.up('eth0', `192.168.122.${last}`, 80, setUp)));
       await site.both((host) => page.type(host, 'systemctl stop'));
       await node1.write(file, direct);
       await page.type(node1, 'pairbeat remove');
