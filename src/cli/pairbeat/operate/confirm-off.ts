@@ -30,6 +30,8 @@ export function addConfirmOff(program: Command, session: Session): void {
     const force = options.force === undefined ? {} : { force: options.force };
     if (options.yes !== true)
       return session.finish(fail(invocation, { code: 'confirm-off-needs-yes', fields: { node } }));
+    if (invocation.terminal.interactive && !options.json)
+      invocation.terminal.error('Any fence devices are asked first. One that does not answer can take a minute.\n');
     const answer = await ask(runDir, 'confirmOff', { node, ...force }, { timeoutMs: answerTimeoutMs });
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
     const text = () => `${node} is confirmed off. Its resources now start here: see "pairbeat status".\n`;

@@ -281,6 +281,11 @@ describe('pairbeat confirm-off', () => {
     ]);
   });
 
+  it('says on a terminal why it may take long', async () => {
+    const { error } = await pairbeat('confirm-off node2 --yes', await daemonWith({}), { interactive: true });
+    expect(error).toContain('fence devices are asked first');
+  });
+
   it('reports what the daemon refuses', async () => {
     const fields = { peer: 'node2', node: 'node2' };
     const daemon = await daemonWith({ confirmOff: failure('confirm-off-peer-is-there', fields) });
