@@ -5,10 +5,11 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { allProcesses, isStillRunning, type ProcessRecord, signal } from '../../io/process/process-identity.ts';
 
 export async function runCleaner(): Promise<void> {
   // A signal to all of the user's processes, as at logout, must not come before the cleaning.
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, () => undefined);
   const root = mkdtempSync(resolve(tmpdir(), 'pairbeat-demo-'));
   process.stdout.on('error', () => undefined).write(root);
   await new Promise((closed) => process.stdin.on('error', closed).on('close', closed).resume());
@@ -16,26 +17,37 @@ export async function runCleaner(): Promise<void> {
   rmSync(root, { recursive: true, force: true, maxRetries: 5 });
 }
 
+const roundsMax = 1000;
+const pause = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+
 /**
- * Kills the daemon of the node in `directory`, its planner and its agent host. The agent host detaches itself, so they
- * are recognized by that directory: in the daemon's environment, and in the first argument of the other two.
+ * Kills the daemon of the node in `directory`, its planner, its agent host and all their descendants, and waits for
+ * their end. An agent or a readiness check that survived could write to the directory during or after its removal.
  */
 export function killNode(directory: string): void {
-  // A further round finds a process that was being started during the last one.
-  for (let round = 0; round < 100; round += 1) {
-    const found = readdirSync('/proc').filter((pid) => /^\d+$/.test(pid) && belongsTo(pid, directory));
-    if (found.length === 0) return;
-    for (const pid of found) {
-      try {
-        process.kill(Number(pid), 'SIGKILL');
-      } catch {
-        // The process has just exited.
-      }
-    }
-  }
+  const found = stopProcessesOf(directory);
+  for (const { pid } of found) signal(pid, 'SIGKILL');
+  for (let round = 0; round < roundsMax && found.some(isStillRunning); round += 1) pause();
 }
 
-function belongsTo(pid: string, directory: string): boolean {
+/** A stopped process starts no further children, and remains the parent by which its children are recognized. */
+function stopProcessesOf(directory: string): ProcessRecord[] {
+  const stopped = new Map<number, ProcessRecord>();
+  for (let round = 0; round < roundsMax; round += 1) {
+    const further = allProcesses().filter(
+      ({ pid, parent }) => !stopped.has(pid) && (stopped.has(parent) || belongsTo(pid, directory)),
+    );
+    if (further.length === 0) break;
+    for (const one of further) {
+      signal(one.pid, 'SIGSTOP');
+      stopped.set(one.pid, one);
+    }
+  }
+  return [...stopped.values()];
+}
+
+/** The agent host outlives its daemon and gets another environment, so it is recognized by its first argument. */
+function belongsTo(pid: number, directory: string): boolean {
   const words = (file: string): string[] => readFileSync(`/proc/${pid}/${file}`, 'utf8').split('\0').slice(0, -1);
   try {
     const argv = words('cmdline');

@@ -12,6 +12,7 @@ export interface ProcessIdentity {
 }
 
 export interface ProcessRecord extends ProcessIdentity {
+  readonly parent: number;
   readonly processGroup: number;
   readonly session: number;
   /** The state letter of proc(5). `Z` is a zombie, which has exited but has not been collected by its parent. */
@@ -30,11 +31,18 @@ export function processRecord(pid: number): ProcessRecord | undefined {
 export function parseStat(stat: string): ProcessRecord | undefined {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const pid = Number.parseInt(stat, 10);
-  const [state, , processGroup, session] = fields;
+  const [state, parent, processGroup, session] = fields;
   // `fields` begins with field 3, so index 19 is field 22.
   const startTime = Number(fields[19]);
   if (!Number.isInteger(pid) || state === undefined || !Number.isFinite(startTime)) return undefined;
-  return { pid, state, processGroup: Number(processGroup), session: Number(session), startTime };
+  return {
+    pid,
+    state,
+    parent: Number(parent),
+    processGroup: Number(processGroup),
+    session: Number(session),
+    startTime,
+  };
 }
 
 /** Returns the real user ID. Unlike its name and its paths, a process cannot choose it. */

@@ -81,6 +81,6 @@ it('kills the children of a recorded process that has already exited', () => {
 
 it('parses /proc/PID/stat if the command name looks like its fields', () => {
   const line = `42 (a) S 1 (b)) R 1 43 44 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 98765 1 2 3`;
-  expect(parseStat(line)).toEqual({ pid: 42, state: 'R', processGroup: 43, session: 44, startTime: 98765 });
+  expect(parseStat(line)).toEqual({ pid: 42, state: 'R', parent: 1, processGroup: 43, session: 44, startTime: 98765 });
   expect(parseStat('')).toBeUndefined();
 });
