@@ -7,7 +7,7 @@ import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
 import { pairbeat, removePair, systemctl, until } from '../../units/pair.ts';
-import { countSteps, hasRecord, pressCtrlC } from '../interrupt.ts';
+import { countSteps, hasEnded, pressCtrlC } from '../interrupt.ts';
 import { activeHost, addStrip, initPair, isServed, serviceAddress } from '../pair.ts';
 
 export type Stories = Readonly<Record<string, (site: Site) => Story>>;
@@ -68,10 +68,16 @@ export async function pressCtrlCThroughout(host: Host, words: readonly string[])
 export async function cutPowerThroughout(host: Host, words: readonly string[]): Promise<void> {
   const command = host.run(['pairbeat', ...words]);
   await waitUntil('the task has begun', 60_000, () => begunStep(host) > 0, 10);
-  for (let step = begunStep(host); hasRecord(host); step = begunStep(host)) {
-    console.log(`  power cut at step ${step}`);
+  for (let step = begunStep(host); step > 0; ) {
+    const cut = step;
+    console.log(`  power cut at step ${cut}`);
     await reboot(host);
-    await waitUntil(`step ${step} has ended`, 180_000, () => begunStep(host) !== step, 10);
+    // If the host boots slowly, its peer fences it, and its disk shows no record for a moment.
+    const hasContinued = async (): Promise<boolean> => {
+      step = begunStep(host);
+      return step === 0 ? hasEnded(host) : step !== cut;
+    };
+    await waitUntil(`step ${cut} has ended`, 180_000, hasContinued, 10);
   }
   await command;
 }
