@@ -47,7 +47,7 @@ async function setUp(site: Site, pair: string, previous: string): Promise<void> 
   const options = ['--mode', mode, '--deadtime', String(deadtimeSeconds), '--no-drill', '--yes'];
   await pairbeat(site.hosts[0], 'init', 'node2', '--address', serviceAddress, '--service', 'nginx', ...options);
   if (watchdog) {
-    const { argv, input = '' } = (await startWeekWitness(site, 'etcd', 365)).add;
+    const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
     await addToHaCf(site, watchdog);
     for (const host of site.hosts) await host.must(argv, { input });
   } else await (mode === 'crm' ? addStrip(site) : addToHaCf(site, 'stonith_host * fence_strip delay=0'));

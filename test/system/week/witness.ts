@@ -8,12 +8,8 @@ import { clientAddress } from '../hosts/network.ts';
 import { startServer, type WitnessKind } from '../lab/witness/server.ts';
 import type { Command, WeekWitness } from './pair.ts';
 
-export async function startWeekWitness(
-  site: AnySite,
-  kind: WitnessKind,
-  certificateDays?: number,
-): Promise<WeekWitness> {
-  const server = await startServer(kind, clientAddress, undefined, certificateDays);
+export async function startWeekWitness(site: AnySite, kind: WitnessKind): Promise<WeekWitness> {
+  const server = await startServer(kind, clientAddress);
   const configuration = await server.configurationFor('week');
   const port = configuration.addresses[0]!.split(':').at(-1)!;
   return {

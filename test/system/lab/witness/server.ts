@@ -35,16 +35,9 @@ export function missingServer(kind: WitnessKind): string | undefined {
 }
 
 /** Starts a server on this local address. It stands for a machine of its own, so the nodes' load must not delay it. */
-export function startServer(
-  kind: WitnessKind,
-  host: string,
-  certifiedName?: string,
-  certificateDays?: number,
-): Promise<WitnessServer> {
+export function startServer(kind: WitnessKind, host: string, certifiedName?: string): Promise<WitnessServer> {
   const options = { host, hasPriority: true };
-  return kind === 'etcd'
-    ? startEtcd({ ...options, certifiedName, certificateDays, isSecure: true })
-    : startQnetd(options);
+  return kind === 'etcd' ? startEtcd({ ...options, certifiedName, isSecure: true }) : startQnetd(options);
 }
 
 export interface WitnessNetwork {

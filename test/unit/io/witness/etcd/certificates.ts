@@ -17,10 +17,12 @@ export interface Authority {
   ): CertificateFiles;
 }
 
+/** With 30 days or fewer, the status would warn that the certificate expires. */
+const usualDays = 365;
 const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
 const openssl = (cwd: string, ...args: string[]): void => void execFileSync('openssl', args, { cwd, stdio: 'pipe' });
 
-export function createAuthority(parent: string, usualDays: number = 30): Authority {
+export function createAuthority(parent: string): Authority {
   const home = mkdtempSync(join(parent, 'ca-'));
   const identity = ['-subj', '/CN=test authority', '-days', String(usualDays)];
   openssl(home, 'req', '-x509', ...newKey, '-keyout', 'key.pem', '-out', 'cert.pem', ...identity);

@@ -37,8 +37,6 @@ export interface EtcdOptions {
   readonly host?: string;
   /** A host name for which its certificate is valid too. */
   readonly certifiedName?: string | undefined;
-  /** Default: 30, which is so short that the status warns of it. */
-  readonly certificateDays?: number | undefined;
   /** Gives the server the highest nice priority, so that the load of the nodes does not reach it. */
   readonly hasPriority?: boolean;
   readonly members?: number;
@@ -82,7 +80,7 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
   // On an address of its own, no other program takes a port while the server is down.
   const ip = options.host ?? `127.${randomInt(1, 255)}.${randomInt(256)}.${randomInt(1, 255)}`;
   const ports = await freePorts(ip, 2 * count);
-  const authority = createAuthority(directory, options.certificateDays);
+  const authority = createAuthority(directory);
   const own = authority.issue('/O=etcd', { ip, name: options.certifiedName });
   const client = authority.issue('/O=pairbeat');
   const tlsFlags = [`--cert-file=${own.cert}`, `--key-file=${own.key}`, `--trusted-ca-file=${authority.cert}`];
