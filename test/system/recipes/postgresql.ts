@@ -93,8 +93,10 @@ function steps(site: Site, page: Page): Story {
       }
       await healthy(node1);
       assert.deepEqual(await site.both((host) => sql(host, 'show max_connections')), ['120', '120']);
-      await type(node1, 'crm -w resource stop pgpool');
-      await type(node1, 'crm configure delete pgpool');
+      await type(node1, 'crm --force configure delete pgpool');
+      await until('pgpool has stopped', async () =>
+        (await site.both((host) => host.run(['pgrep', '-x', 'pgpool']))).every(({ code }) => code === 1),
+      );
       client.port = 5432;
     },
     'a stale copy is promoted only without a primary, and after a confirmation': async () => {
@@ -115,7 +117,7 @@ function steps(site: Site, page: Page): Story {
     },
     'after the removal the database runs alone, and can be added again': async () => {
       await type(node1, 'pairbeat move');
-      await type(node1, 'crm -w resource stop postgresql-clone');
+      await node1.must(['bash', '-ec', `${page.code('pairbeat remove postgresql')} --yes`]);
       await type(node2, 'pg_dropcluster');
       assert.equal(await sql(node1, 'create table alone ()', 'select count(*) from pg_replication_slots'), '0');
       assert.ok(!node1.hasAddress(address));
