@@ -48,6 +48,9 @@ export const comparedFolder = 'compared';
 /** It begins the name of a compared item that only a PostgreSQL primary lists. */
 export const unloggedItem = 'data in the unlogged table';
 
+/** The name with which `pairbeat readiness accept --always` accepts that Pairbeat is not enabled at boot. */
+export const bootItem = 'heartbeat.service';
+
 export interface CheckResult {
   readonly checked: readonly Checked[];
   readonly findings: readonly ReadinessFinding[];

@@ -34,6 +34,8 @@ export interface CheckContext extends Host {
   readonly isAccepted?: boolean;
   /** An administrator has withdrawn every acceptance. */
   readonly isWithdrawn?: boolean;
+  /** Returns whether an administrator has accepted this name with `--always`. It throws if the disk has failed. */
+  readonly isAlwaysAccepted?: (name: string) => boolean;
   /** The `memory` of this check's previous result under the same daemon. */
   readonly memory: string | undefined;
   /** The `forPeer` of this check's last result on the peer, which may run another release. */

@@ -4,6 +4,7 @@ import type { CheckOutcomes, CheckRequest } from '../protocol/readiness.ts';
 import type { Check, CheckContext } from './check.ts';
 import { checks } from './checks.ts';
 import { comparisonCheck } from './compare/comparison.ts';
+import { ignoredAfter, readRecord } from './compare/record.ts';
 import { surveyHost } from './survey.ts';
 import { userTestsCheck } from './user-tests.ts';
 
@@ -17,6 +18,8 @@ export const parseCheckRequest: JsonParser<CheckRequest> = jsonParser({
 export async function runChecks(request: CheckRequest): Promise<CheckOutcomes> {
   const host = await surveyHost(request);
   const { hasDiskAlarm, isRequested, memories, fromPeer } = request;
+  const isAlwaysAccepted = (name: string): boolean =>
+    ignoredAfter(request.acceptance, readRecord(request.directories.stateDir).ignored).includes(name);
   const outcomes = [...checks, userTestsCheck, comparisonCheck(request)].map(async (check) => {
     const context = {
       ...host,
@@ -24,6 +27,7 @@ export async function runChecks(request: CheckRequest): Promise<CheckOutcomes> {
       isRequested,
       isAccepted: request.acceptance?.scope === 'present' && request.acceptance.names.length === 0,
       isWithdrawn: request.acceptance?.scope === 'none' && request.acceptance.names.length === 0,
+      isAlwaysAccepted,
       memory: memories[check.name],
       fromPeer: fromPeer[check.name],
     };

@@ -1,12 +1,6 @@
 /** The check that compares each resource's configuration with the peer's, and with what the running service has loaded. */
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
-import {
-  type Acceptance,
-  type Checked,
-  type CheckRequest,
-  isNamedBy,
-  type ReadinessFinding,
-} from '../../protocol/readiness.ts';
+import { type Checked, type CheckRequest, isNamedBy, type ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, CheckResult, Host } from '../check.ts';
 import { keptFileTest } from '../host/files-check.ts';
 import { digestsOf, type HostWords } from './content.ts';
@@ -22,7 +16,7 @@ import {
 } from './differences.ts';
 import { type ContentCache, type FileWalk, itemsMax } from './file-walk.ts';
 import { itemsOf } from './items.ts';
-import { type ComparisonRecord, type ResourceRecord, readRecord, writeRecord } from './record.ts';
+import { type ComparisonRecord, ignoredAfter, type ResourceRecord, readRecord, writeRecord } from './record.ts';
 import { runtimeChanges } from './runtime-changes.ts';
 import { type Edit, type Loaded, nextLoaded, unloadedEdits } from './unloaded.ts';
 
@@ -197,14 +191,6 @@ class Comparison {
       if (this.#settings.acceptance !== undefined) throw error;
     }
   }
-}
-
-function ignoredAfter(acceptance: Acceptance | undefined, ignored: readonly string[]): readonly string[] {
-  if (acceptance?.scope === 'always') return [...new Set([...ignored, ...acceptance.names])];
-  if (acceptance?.scope !== 'none') return ignored;
-  return ignored.filter(
-    (item) => acceptance.names.length > 0 && !acceptance.names.some((name) => isNamedBy(name, item)),
-  );
 }
 
 function hostWords({ self, peer, localAddresses, clusterAddresses }: Host): HostWords {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { replaceDurably } from '../../durable/files.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
+import { type Acceptance, isNamedBy } from '../../protocol/readiness.ts';
 
 /** This host's digests by the items' names. They have no key, so that they outlast a rotation. An absent item has ''. */
 export type DigestTable = Readonly<Record<string, string>>;
@@ -46,3 +47,11 @@ export function readRecord(stateDir: string): ComparisonRecord {
 
 export const writeRecord = (stateDir: string, record: ComparisonRecord): void =>
   replaceDurably(pathOf(stateDir), JSON.stringify(record), 0o600);
+
+export function ignoredAfter(acceptance: Acceptance | undefined, ignored: readonly string[]): readonly string[] {
+  if (acceptance?.scope === 'always') return [...new Set([...ignored, ...acceptance.names])];
+  if (acceptance?.scope !== 'none') return ignored;
+  return ignored.filter(
+    (item) => acceptance.names.length > 0 && !acceptance.names.some((name) => isNamedBy(name, item)),
+  );
+}

@@ -54,6 +54,7 @@ function steps(site: Site, page: Page): Story {
       await type(node1, 'crm configure load');
       await scores('1001 1000');
       await site.both((host) => type(host, 'systemctl disable heartbeat'));
+      await type(node1, 'pairbeat readiness accept');
       await expectNoWarnings(site, 'crm');
       client = await SqlClient.open(site, node1);
     },

@@ -4,6 +4,7 @@ import { acceptDifferences, checkReadiness } from '../../../admin/readiness.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { conditionCodes } from '../../../protocol/exit-codes.ts';
+import { bootItem } from '../../../protocol/readiness.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import { examplesText } from '../actions.ts';
@@ -55,6 +56,14 @@ async function check(invocation: Invocation, runDir: string, { always, undo }: O
   return success(succeed(invocation, { nodes, verdict: status.value.cluster?.verdict }, text, code));
 }
 
+function alwaysText(names: readonly string[]): string {
+  const items = names.filter((name) => name !== bootItem);
+  return [
+    ...(items.length > 0 ? [`The hosts may now always differ in ${items.join(', ')}.`] : []),
+    ...(names.includes(bootItem) ? [`The status no longer warns if ${bootItem} is not enabled at boot.`] : []),
+  ].join(' ');
+}
+
 async function accept(
   invocation: Invocation,
   runDir: string,
@@ -66,13 +75,13 @@ async function accept(
   const scope = always ? 'always' : undo ? 'none' : 'present';
   const accepted = await acceptDifferences(runDir, { scope, names });
   if (!accepted.ok) return accepted;
-  if (always && accepted.value.length === 0)
+  if (always && accepted.value.length === 0 && names.some((name) => name !== bootItem))
     warn(
       invocation,
       'no present difference has such a name. Files need their full path, as "pairbeat readiness" lists it.',
     );
   const text = {
-    always: `The hosts may now always differ in ${names.join(', ')}.`,
+    always: alwaysText(names),
     none: `No difference${names.length > 0 ? ` in ${names.join(', ')}` : ''} is accepted now.`,
     present:
       accepted.value.length === 0

@@ -1,5 +1,6 @@
 import { chmodSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { CheckContext } from '../../../../src/readiness/check.ts';
 import { agentsCheck } from '../../../../src/readiness/host/agents-check.ts';
 import { bootCheck } from '../../../../src/readiness/host/boot-check.ts';
 import { spaceTrouble } from '../../../../src/readiness/host/file-systems.ts';
@@ -102,6 +103,17 @@ it('warns if systemd runs the daemon, but would not start it at boot', async () 
   expect(await check('active')).toMatch(/^warning.*systemctl enable/);
   symlinkSync('/absent', `${folder}/multi-user.target.wants/shop.service`);
   expect(await check('active')).toBe('');
+});
+
+it('lets an administrator accept by its name that the daemon is disabled, but not that it is masked', async () => {
+  const check = async (more: Partial<CheckContext>, ...lines: string[]): Promise<string> => {
+    const heartbeatUnit = propertiesOf('ActiveState=active', ...lines);
+    return said(await bootCheck([folder]).run(contextOf([], { heartbeatUnit, ...more })));
+  };
+  const isAlwaysAccepted = (name: string): boolean => name === 'heartbeat.service';
+  expect(await check({ isAccepted: true, isAlwaysAccepted: () => false })).toMatch(/^warning.*--always heartbeat/);
+  expect(await check({ isAlwaysAccepted })).toMatch(/^note: Accepted/);
+  expect(await check({ isAlwaysAccepted }, 'LoadState=masked')).toMatch(/^warning.*masked/);
 });
 
 it.each([
