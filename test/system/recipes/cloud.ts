@@ -9,7 +9,7 @@ import type { Host } from '../hosts/host.ts';
 import { clientAddress } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
-import { Page } from './page.ts';
+import { haresourcesPage, Page } from './page.ts';
 import { address, append, handOver, healthy, type Mode, timeoutMs } from './pair.ts';
 import type { Recipe } from './recipe.ts';
 
@@ -63,7 +63,7 @@ function steps(site: Site, page: Page, mode: Mode): Story {
       const primitive = `primitive address IPaddr2 params ip=${address} cidr_netmask=24 meta resource-stickiness=100\n`;
       if (mode === 'crm') await node1.must(['crm', 'configure', 'load', 'update', '-'], { input: primitive });
       await followsAddress();
-      await site.both((host) => new Page(site, 'README.md').type(host, 'pairbeat check'));
+      await site.both((host) => new Page(site, haresourcesPage).type(host, 'pairbeat check'));
     },
     'the node that keeps the address after a split claims it again': async () => {
       await site.network.block();
