@@ -14,11 +14,22 @@ export async function runCleaner(): Promise<void> {
   process.stdout.on('error', () => undefined).write(root);
   await new Promise((closed) => process.stdin.on('error', closed).on('close', closed).resume());
   for (const node of readdirSync(root)) killNode(join(root, node));
-  rmSync(root, { recursive: true, force: true, maxRetries: 5 });
+  remove(root);
 }
 
 const roundsMax = 1000;
 const pause = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+
+/** A thread of a killed process can still finish creating a file. The retries of `rmSync` would not see that file. */
+function remove(root: string, attempts = 100): void {
+  try {
+    rmSync(root, { recursive: true, force: true });
+  } catch (error) {
+    if (attempts === 1) throw error;
+    pause();
+    remove(root, attempts - 1);
+  }
+}
 
 /**
  * Kills the daemon of the node in `directory`, its planner, its agent host and all their descendants, and waits for
