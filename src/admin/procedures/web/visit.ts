@@ -17,6 +17,8 @@ export interface Visit {
 }
 
 const timeoutMs = 10_000;
+/** A view comes every second. A busy host can miss an answer, which is no reason to restart its server. */
+const toleratedProblems = 4;
 const parseView: JsonParser<PageView> = jsonParser({ type: 'object', required: ['own'] });
 const parseSession: JsonParser<PageSession> = jsonParser({ type: 'object' });
 
@@ -54,6 +56,7 @@ export async function visit({ origin, certificate, signIn }: Visit): Promise<voi
 }
 
 async function awaitBothViews(events: IncomingMessage): Promise<void> {
+  let problems = 0;
   try {
     for await (const line of createInterface({ input: events })) {
       const view = parseView(line.replace(/^data: /, ''));
@@ -61,7 +64,9 @@ async function awaitBothViews(events: IncomingMessage): Promise<void> {
       const { own, peer } = view.value;
       if (own.status !== undefined && peer?.status !== undefined) return;
       const problem = own.problem ?? peer?.problem;
-      if (problem !== undefined) throw new Error(problem.text);
+      if (problem === undefined) continue;
+      problems += 1;
+      if (problems > toleratedProblems) throw new Error(problem.text);
     }
     throw new Error('the server has closed the connection');
   } finally {
