@@ -9,7 +9,7 @@ import { isStillRunning, processRecord, signal } from '../../../src/io/process/p
 async function startNode() {
   const directory = `/nonexistent/${randomUUID()}`;
   const script = `env -i setsid -w sh -c 'sleep 600 & echo $!; wait' & wait`;
-  const env = { PATH: process.env.PATH, [nodeMarker]: directory };
+  const env = { PATH: process.env['PATH'], [nodeMarker]: directory };
   const daemon = spawn('sh', ['-c', script], { env, stdio: ['ignore', 'pipe', 'inherit'] });
   const [line] = await once(daemon.stdout, 'data');
   const processes = [daemon.pid, Number(line)].map((pid) => processRecord(pid!)!);

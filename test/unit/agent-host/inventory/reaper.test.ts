@@ -68,6 +68,7 @@ it('kills the children of a recorded process that has already exited', () => {
     processGroup,
     session,
     state: 'S',
+    parent: 1,
   });
   const processes = [
     record(1 << 30, 50, 400, 400),
