@@ -17,8 +17,8 @@ export interface Visit {
 }
 
 const timeoutMs = 10_000;
-/** A view comes every second. A busy host can miss an answer, which is no reason to restart its server. */
-const toleratedProblems = 4;
+/** A busy host can miss an answer, which is no reason to restart its server. */
+const problemToleranceMs = 4000;
 const parseView: JsonParser<PageView> = jsonParser({ type: 'object', required: ['own'] });
 const parseSession: JsonParser<PageSession> = jsonParser({ type: 'object' });
 
@@ -56,17 +56,17 @@ export async function visit({ origin, certificate, signIn }: Visit): Promise<voi
 }
 
 async function awaitBothViews(events: IncomingMessage): Promise<void> {
-  let problems = 0;
+  let firstProblemMs: number | undefined;
   try {
     for await (const line of createInterface({ input: events })) {
       const view = parseView(line.replace(/^data: /, ''));
       if (!view.ok) continue;
-      const { own, peer } = view.value;
+      const { own, peer, nowMs } = view.value;
       if (own.status !== undefined && peer?.status !== undefined) return;
       const problem = own.problem ?? peer?.problem;
       if (problem === undefined) continue;
-      problems += 1;
-      if (problems > toleratedProblems) throw new Error(problem.text);
+      firstProblemMs ??= nowMs;
+      if (nowMs - firstProblemMs >= problemToleranceMs) throw new Error(problem.text);
     }
     throw new Error('the server has closed the connection');
   } finally {
