@@ -17,7 +17,8 @@ export async function runCleaner(): Promise<void> {
   remove(root);
 }
 
-const roundsMax = 1000;
+const searchesMax = 1000;
+const pausesMax = 1000;
 const pause = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
 
 /** A thread of a killed process can still finish creating a file. The retries of `rmSync` would not see that file. */
@@ -38,13 +39,13 @@ function remove(root: string, attempts = 100): void {
 export function killNode(directory: string): void {
   const found = stopProcessesOf(directory);
   for (const { pid } of found) signal(pid, 'SIGKILL');
-  for (let round = 0; round < roundsMax && found.some(isStillRunning); round += 1) pause();
+  for (let round = 0; round < pausesMax && found.some(isStillRunning); round += 1) pause();
 }
 
 /** A stopped process starts no further children, and remains the parent by which its children are recognized. */
 function stopProcessesOf(directory: string): ProcessRecord[] {
   const stopped = new Map<number, ProcessRecord>();
-  for (let round = 0; round < roundsMax; round += 1) {
+  for (let round = 0; round < searchesMax; round += 1) {
     const further = allProcesses().filter(
       ({ pid, parent }) => !stopped.has(pid) && (stopped.has(parent) || belongsTo(pid, directory)),
     );
@@ -57,7 +58,7 @@ function stopProcessesOf(directory: string): ProcessRecord[] {
   return [...stopped.values()];
 }
 
-/** The agent host outlives its daemon and gets another environment, so it is recognized by its first argument. */
+/** The agent host and the planner do not inherit the daemon's environment, so their first argument identifies them. */
 function belongsTo(pid: number, directory: string): boolean {
   const words = (file: string): string[] => readFileSync(`/proc/${pid}/${file}`, 'utf8').split('\0').slice(0, -1);
   try {
