@@ -41,6 +41,20 @@ export function readinessStory(site: Site): Story {
       await canFailOver(node1);
       assert.match(await isHealthy(), /accepted:/);
     },
+    async 'a daemon that is disabled at boot is a finding, unless it is accepted by its name'() {
+      const finding = /DEGRADED.*heartbeat\.service does not start at boot/;
+      const accept = (...words: string[]) => ['readiness', 'accept', ...words, 'heartbeat.service'];
+      await systemctl(node2, 'disable', 'heartbeat');
+      await pairbeat(node1, 'readiness', 'accept');
+      assert.match(await checked(), finding);
+      assert.match((await node1.run(['pairbeat', ...accept()])).stderr, /add\s+--always/);
+      assert.match(await pairbeat(node1, ...accept('--always')), /no longer warns/);
+      assert.match(await isHealthy(), /Accepted: heartbeat\.service/);
+      assert.match(await pairbeat(node1, ...accept('--undo')), /warns again/);
+      assert.match(await checked(), finding);
+      await systemctl(node2, 'enable', 'heartbeat');
+      await isHealthy();
+    },
     async 'an own test that has just begun to fail refuses a move, but not the stop of the other node'() {
       node2.write(test, '#!/bin/sh\necho "no licence" >&2\nexit 1\n', 0o755);
       assert.match((await node1.run(['pairbeat', 'move', 'node2'])).stderr, /no\s+licence/);

@@ -56,13 +56,21 @@ async function check(invocation: Invocation, runDir: string, { always, undo }: O
   return success(succeed(invocation, { nodes, verdict: status.value.cluster?.verdict }, text, code));
 }
 
-function alwaysText(names: readonly string[]): string {
-  const items = names.filter((name) => name !== bootItem);
-  return [
-    ...(items.length > 0 ? [`The hosts may now always differ in ${items.join(', ')}.`] : []),
-    ...(names.includes(bootItem) ? [`The status no longer warns if ${bootItem} is not enabled at boot.`] : []),
-  ].join(' ');
+function lastingText(scope: 'always' | 'none', names: readonly string[]): string {
+  if (names.length === 0) return 'No difference is accepted now.';
+  const items = names.filter((name) => name !== bootItem).join(', ');
+  const [ofItems, warns] =
+    scope === 'always'
+      ? [`The hosts may now always differ in ${items}.`, 'no longer warns']
+      : [`No difference in ${items} is accepted now.`, 'warns again'];
+  const ofBoot = `The status ${warns} if ${bootItem} is not enabled at boot.`;
+  return [...(items === '' ? [] : [ofItems]), ...(names.includes(bootItem) ? [ofBoot] : [])].join(' ');
 }
+
+const presentText = (accepted: readonly string[]): string =>
+  accepted.length === 0
+    ? 'No file or setting differs between the hosts. Any present warning about a port or a backend is accepted.'
+    : `Accepted until the next change on either host: ${accepted.join(', ')}.`;
 
 async function accept(
   invocation: Invocation,
@@ -73,6 +81,8 @@ async function accept(
   if (always && names.length === 0)
     return failure('usage', { reason: '--always needs the name of a file, folder or setting.' });
   const scope = always ? 'always' : undo ? 'none' : 'present';
+  if (scope === 'present' && names.includes(bootItem))
+    return failure('usage', { reason: `To accept that ${bootItem} is not enabled at boot, add --always.` });
   const accepted = await acceptDifferences(runDir, { scope, names });
   if (!accepted.ok) return accepted;
   if (always && accepted.value.length === 0 && names.some((name) => name !== bootItem))
@@ -80,13 +90,6 @@ async function accept(
       invocation,
       'no present difference has such a name. Files need their full path, as "pairbeat readiness" lists it.',
     );
-  const text = {
-    always: alwaysText(names),
-    none: `No difference${names.length > 0 ? ` in ${names.join(', ')}` : ''} is accepted now.`,
-    present:
-      accepted.value.length === 0
-        ? 'No file or setting differs between the hosts. Any present warning about a port or a backend is accepted.'
-        : `Accepted until the next change on either host: ${accepted.value.join(', ')}.`,
-  }[scope];
+  const text = scope === 'present' ? presentText(accepted.value) : lastingText(scope, names);
   return success(succeed(invocation, { accepted: accepted.value }, () => wrap(text, invocation.terminal.columns, '')));
 }
