@@ -106,10 +106,10 @@ async function queryAgent(
   const report = await queryPower(context, kind, login, match.machine, node);
   const queryMs = performance.now() - beganMs;
   if (report?.power === 'off') return failure('fencing-reported-off', fields);
-  if (report?.power !== 'on') return unusable(login, `${kinds[kind].agent}: ${report?.detail}`);
-  return (await kinds[kind].isReadOnly(login, match.machine))
-    ? failure('fencing-read-only', { ...fields, user: login.user })
-    : success({ ...match, queryMs });
+  const isOn = report?.power === 'on';
+  if ((isOn || kinds[kind].queryNeedsPowerRights) && (await kinds[kind].isReadOnly(login, match.machine)))
+    return failure('fencing-read-only', { ...fields, user: login.user });
+  return isOn ? success({ ...match, queryMs }) : unusable(login, `${kinds[kind].agent}: ${report?.detail}`);
 }
 
 function stepsOn(context: NodeContext): FencingSteps {

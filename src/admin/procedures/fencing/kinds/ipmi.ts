@@ -30,6 +30,7 @@ export const ipmi: Kind = {
       (await ipmitool(login, handle, level, 'power', 'status')).ok;
     return !(await opens('OPERATOR')) && (await opens('USER'));
   },
+  queryNeedsPowerRights: true,
   restart: (login, { handle }) => ipmitool(login, handle, 'OPERATOR', 'power', 'reset'),
   parameters: ({ host, folder }, { handle }, node) => ({
     ip: host,
