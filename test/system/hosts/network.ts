@@ -61,7 +61,7 @@ export class Network {
     return this.#change(() => this.#pulled.delete(portOf(host.number, link)));
   }
 
-  /** Drops all packets between the hosts, by default on both links. They keep the carrier, the client and the power strip. */
+  /** Drops all packets between the two nodes, by default on both links. They keep the carrier and reach everything else. */
   block(which: readonly Link[] = links): Promise<void> {
     return this.#change(() => which.map((link) => this.#blocked.add(link)));
   }
@@ -147,7 +147,7 @@ export class Network {
 
   #portSettings(host: number): string[] {
     return links.flatMap((link) => [
-      `link set ${portOf(host, link)} type bridge_slave isolated ${this.#blocked.has(link) ? 'on' : 'off'}`,
+      `link set ${portOf(host, link)} type bridge_slave isolated ${host <= 2 && this.#blocked.has(link) ? 'on' : 'off'}`,
       `link set ${portOf(host, link)} ${this.#pulled.has(portOf(host, link)) ? 'down' : 'up'}`,
     ]);
   }

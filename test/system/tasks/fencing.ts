@@ -197,10 +197,9 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         await pairbeat(node1, ...words('ipmi', 'admin', ...bmcs));
         const active = activeHost(site);
         const before = site.strip.orders.length;
-        const fenced = once(site.peerOf(active), 'down');
+        const fenced = once(site.peerOf(active), 'down', { signal: AbortSignal.timeout(180_000) });
         await site.network.block();
-        await fenced;
-        await site.network.unblock();
+        await fenced.finally(() => site.network.unblock());
         await isOnline();
         assert.ok(site.strip.orders.slice(before).every(({ target }) => target !== active.name));
       },
