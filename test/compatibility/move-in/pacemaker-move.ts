@@ -126,6 +126,7 @@ async function playUnderLoad(site: Site, story: (move: Move) => Promise<void>, o
     reportCheck(
       `only ${service} runs, and starts at boot`,
       states.every((state) => /^active\ninactive\nenabled\n(disabled|static)\n$/.test(state)),
+      `${service} and ${idle}: ${states.map((state) => state.trim().replaceAll('\n', ', ')).join('; ')}`,
     );
     const cib = await node2.must([`${commands}/cibadmin`, '--query']);
     reportCheck('the maintenance has ended', /name="maintenance-mode" value="false"/.test(cib));

@@ -246,6 +246,13 @@ it.each([
   expect(pair.log.flatMap((line) => /^b systemctl (enable|start) .*qdevice/.exec(line)?.[1] ?? [])).toEqual(verbs);
 });
 
+it('clears a failure of the stopped corosync-qdevice, and continues if systemd has unloaded the unit', async () => {
+  const pair = Object.assign(new Pair(), { failing: /reset-failed/ });
+  expect(await pair.run()).toBe('Pairbeat');
+  const verbs = pair.log.flatMap((line) => /^b systemctl (stop|reset-failed) .*qdevice/.exec(line)?.[1] ?? []);
+  expect(verbs).toEqual(['stop', 'reset-failed']);
+});
+
 it('removes "two_node off" from a node only when it has the witness, which then decides on quorum', async () => {
   const pair = Object.assign(new Pair(), { failing: /^b grep -q \^witness/ });
   expect(await pair.run({ ...pair.state!, witness: { address: 'arbiter:5403' } })).toBe('Pairbeat');
