@@ -36,7 +36,7 @@ export interface Kind {
   list(login: Login): Promise<Result<readonly Machine[]>>;
   /** Switches nothing, if the machine runs. The result is false if the device does not tell. */
   isReadOnly(login: Login, machine: Machine): Promise<boolean>;
-  /** The agent's query fails for a read-only account, so `isReadOnly` is also asked about a machine that may be off. */
+  /** The agent's query fails for a read-only account, so `isReadOnly` follows a failed query too. It must then never switch. */
   readonly queryNeedsPowerRights?: true;
   /** Resets the machine with one request, so that it boots again even if it has sent that request itself. */
   restart(login: Login, machine: Machine): Promise<Result<unknown>>;
