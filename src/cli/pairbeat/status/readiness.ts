@@ -21,7 +21,7 @@ export function addReadiness(program: Command, session: Session): void {
   const command = program
     .command('readiness')
     .addArgument(new Argument('[action]', 'accept differences between the hosts').choices(['accept']))
-    .argument('[names...]', 'the files, folders or settings to accept (default: all that differ)')
+    .argument('[names...]', `the files, folders or settings to accept (default: all that differ), or ${bootItem}`)
     .option('--always', 'with accept: also accept later changes of the named items')
     .addOption(new Option('--undo', 'with accept: report the differences again').conflicts('always'))
     .description('check now whether each node could serve, and compare the hosts; this starts nothing')
@@ -57,7 +57,7 @@ async function check(invocation: Invocation, runDir: string, { always, undo }: O
 }
 
 function lastingText(scope: 'always' | 'none', names: readonly string[]): string {
-  if (names.length === 0) return 'No difference is accepted now.';
+  if (names.length === 0) return 'Nothing is accepted now. The status reports every finding again.';
   const items = names.filter((name) => name !== bootItem).join(', ');
   const [ofItems, warns] =
     scope === 'always'
