@@ -117,7 +117,8 @@ function steps(site: Site, page: Page): Story {
     },
     'after the removal the database runs alone, and can be added again': async () => {
       await type(node1, 'pairbeat move');
-      await node1.must(['bash', '-ec', `${page.code('pairbeat remove postgresql')} --yes`]);
+      const removal = `${page.code('pairbeat remove postgresql')} --yes`;
+      assertNoWarning(removal, await node1.must(['bash', '-ec', `${removal} 2>&1`]));
       await type(node2, 'pg_dropcluster');
       assert.equal(await sql(node1, 'create table alone ()', 'select count(*) from pg_replication_slots'), '0');
       assert.ok(!node1.hasAddress(address));
