@@ -56,7 +56,7 @@ export async function stopHelpers(machine: Machine, manager: Manager): Promise<R
     if (!isActive.ok) return isActive;
     const stopped = isActive.value ? await outputOf(machine, ['systemctl', 'stop', service]) : isActive;
     if (!stopped.ok) return stopped;
-    if (service !== qdevice || !isActive.value) continue;
+    if (service !== qdevice) continue;
     // This program sometimes exits with 1 at a stop, and systemd would then call the host degraded.
     const cleared = await ask(machine, ['systemctl', 'reset-failed', service]);
     if (!cleared.ok) return cleared;

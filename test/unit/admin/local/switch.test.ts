@@ -253,6 +253,12 @@ it('clears a failure of the stopped corosync-qdevice, and continues if systemd h
   expect(verbs).toEqual(['stop', 'reset-failed']);
 });
 
+it('clears the failure of a corosync-qdevice that an interrupted switch has stopped, and that of no other unit', async () => {
+  const pair = Object.assign(new Pair(), { failing: /is-active .*qdevice/ });
+  expect(await pair.run()).toBe('Pairbeat');
+  expect(pair.log.filter((line) => /^b systemctl reset-failed/.test(line))).toEqual([expect.stringMatching(/qdevice/)]);
+});
+
 it('removes "two_node off" from a node only when it has the witness, which then decides on quorum', async () => {
   const pair = Object.assign(new Pair(), { failing: /^b grep -q \^witness/ });
   expect(await pair.run({ ...pair.state!, witness: { address: 'arbiter:5403' } })).toBe('Pairbeat');
