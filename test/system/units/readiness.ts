@@ -55,6 +55,12 @@ export function readinessStory(site: Site): Story {
       await systemctl(node2, 'enable', 'heartbeat');
       await isHealthy();
     },
+    async 'an undo without a name withdraws every acceptance'() {
+      assert.match(await pairbeat(node1, 'readiness', 'accept', '--undo'), /Nothing is accepted now/);
+      assert.match(await checked(), /DEGRADED.*size\.conf/);
+      await pairbeat(node1, 'readiness', 'accept', file);
+      await isHealthy();
+    },
     async 'an own test that has just begun to fail refuses a move, but not the stop of the other node'() {
       node2.write(test, '#!/bin/sh\necho "no licence" >&2\nexit 1\n', 0o755);
       assert.match((await node1.run(['pairbeat', 'move', 'node2'])).stderr, /no\s+licence/);

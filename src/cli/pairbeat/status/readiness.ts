@@ -57,7 +57,7 @@ async function check(invocation: Invocation, runDir: string, { always, undo }: O
 }
 
 function lastingText(scope: 'always' | 'none', names: readonly string[]): string {
-  if (names.length === 0) return 'Nothing is accepted now. The status reports every finding again.';
+  if (names.length === 0) return 'Nothing is accepted now. The status again reports the findings that were accepted.';
   const items = names.filter((name) => name !== bootItem).join(', ');
   const [ofItems, warns] =
     scope === 'always'
