@@ -109,7 +109,10 @@ function inCrmMode(site: Site): Step[] {
       await site.hosts[1].must(['mkdir', '-p', folder]);
       await site.hosts[1].must(['tee', `${folder}/fail.conf`], { input: '[Service]\nExecStartPre=/bin/false\n' });
       await site.hosts[1].must(['systemctl', 'daemon-reload']);
-      await assert.rejects(init(site), /heartbeat\.service\s+has\s+failed.*Both hosts are as they were/s);
+      await assert.rejects(
+        init(site),
+        /heartbeat\.service\s+has\s+failed.*status=1\/FAILURE.*Both hosts are as they were/s,
+      );
     }),
     stepsWhen(site, async () => {})('pairbeat init', `node2:${wants}/shop.service`, () => init(site)),
     step('crm configure primitive strip stonith:fence_strip params pcmk_host_list=node1,node2', cib),

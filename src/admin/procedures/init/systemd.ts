@@ -79,9 +79,18 @@ export async function runningTriggered(run: RunProgram, units: readonly UnitFact
 
 /** Returns the last lines of a unit's log if the unit has failed. */
 export async function failureLog(run: RunProgram, unit: string): Promise<string | undefined> {
-  if (!(await run(['systemctl', 'is-failed', '--', unit])).ok) return undefined;
-  const log = await run(['journalctl', '--quiet', '--output=cat', '--lines=6', `--unit=${unit}`]);
-  return (log.ok && log.value.trim().replaceAll('\n', ' / ').slice(0, 1000)) || 'nothing';
+  return (await run(['systemctl', 'is-failed', '--', unit])).ok ? quoteLog(run, unit) : undefined;
+}
+
+/** systemd logs these lines at each restart, so they would displace the cause of a failure. */
+const restartLine = /^(Starting|Started|Stopped|Failed to start) \S+\.service\b|: Scheduled restart job/;
+
+/** Returns the last distinct lines of a unit's log as one line. The filters are options of journalctl. */
+export async function quoteLog(run: RunProgram, unit: string, ...filters: readonly string[]): Promise<string> {
+  const log = await run(['journalctl', '--quiet', '--output=cat', '--lines=16', ...filters, `--unit=${unit}`]);
+  const lines = log.ok ? log.value.trim().split('\n') : [];
+  const distinct = lines.filter((line, at) => !restartLine.test(line) && lines.lastIndexOf(line) === at);
+  return distinct.slice(-6).join(' / ').slice(0, 1000) || 'nothing';
 }
 
 /** Writes to the system log, because the command may be gone. */

@@ -8,7 +8,15 @@ import type { HostNetworks, UnitFacts } from '../init/host.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
 import { hostNetwork } from '../init/host-network.ts';
 import { textAt } from '../init/record.ts';
-import { type RunProgram, readUnit, readUnits, runEach, runningTriggered, runProgram } from '../init/systemd.ts';
+import {
+  quoteLog,
+  type RunProgram,
+  readUnit,
+  readUnits,
+  runEach,
+  runningTriggered,
+  runProgram,
+} from '../init/systemd.ts';
 import { findClusters } from '../postgresql/node/clusters.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 
@@ -54,9 +62,7 @@ async function start(run: RunProgram, node: string, unit: string, watchMs: numbe
   if (started.ok) await delay(watchMs);
   // A unit that systemd has restarted meanwhile has another invocation ID.
   if (started.ok && /^ActiveState=active$/m.test(first) && (await show()) === first) return success(undefined);
-  const log = await run(['journalctl', '--quiet', '--output=cat', '--lines=6', since, `--unit=${unit}`]);
-  const lines = log.ok ? log.value.trim().replaceAll('\n', ' / ').slice(0, 1000) : '';
-  return failure('service-start-failed', { node, unit, log: lines || 'nothing' });
+  return failure('service-start-failed', { node, unit, log: await quoteLog(run, unit, since) });
 }
 
 export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
