@@ -48,6 +48,8 @@ const httpStatuses: Readonly<Record<string, number>> = {
   'daemon-starting': 503,
   'answer-timeout': 503,
   'connection-lost': 503,
+  'planner-gone': 503,
+  'configuration-locked': 503,
 };
 
 /** Returns whether the sender lacks a right, or has sent more than is allowed. */
