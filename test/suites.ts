@@ -479,6 +479,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'contract-hosts',
+    purpose: 'init, add, patch and remove keep the --json fields of every release',
+    tier: 'release',
+    program: program('compatibility/contract/host-answers.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'upgrade-system',
     purpose: 'A database pair goes from Debian 12 to 13, and from PostgreSQL 15 to 17, under writing clients',
     tier: 'release',
