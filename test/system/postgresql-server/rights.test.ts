@@ -7,7 +7,6 @@ import { examine } from '../../../src/admin/procedures/postgresql/node/clusters.
 import { undo } from '../../../src/admin/procedures/postgresql/node/undo.ts';
 import { writeLog } from '../../../src/admin/procedures/postgresql/node/undo-log.ts';
 import { createResidentTools } from '../../../src/io/agents/built-in/resident-tools.ts';
-import * as scores from '../../../src/io/process/oom-score.ts';
 import { rejoinOnce } from '../../../src/postgresql/rejoin/rejoin.ts';
 import { readConfiguration } from '../../../src/postgresql/server/configuration.ts';
 import { findInstallation } from '../../../src/postgresql/server/installation.ts';
@@ -24,6 +23,12 @@ import { needs } from '../../support/needs.ts';
 import { soon } from '../../support/soon.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { createPrimary, Node, never, ownDirectory } from './servers.ts';
+
+// A container may only raise a score, so the tests change the sign.
+vi.mock(import('../../../src/io/process/oom-score.ts'), async (original) => {
+  const scores = await original();
+  return { ...scores, setOutOfMemoryScore: (pid, score) => scores.setOutOfMemoryScore(pid, -score) };
+});
 
 async function optionsFor(node: Node, pgdata: string | undefined): Promise<ServerOptions> {
   const installation = unwrap(await findInstallation({ ...node.installation, pgdata, systemUser: 'nobody' }));
@@ -124,12 +129,6 @@ describe('the rights of root', { timeout: 300_000 }, () => {
   });
 
   it('give the postmaster an OOM score that its backends do not inherit', async () => {
-    // A container may only raise a score, so the test changes the sign.
-    const { setOutOfMemoryScore } = scores;
-    const spy = vi
-      .spyOn(scores, 'setOutOfMemoryScore')
-      .mockImplementation((pid, score) => setOutOfMemoryScore(pid, -score));
-    onTestFinished(() => spy.mockRestore());
     const node = await createPrimary(15);
     expect(fs.readFileSync(`/proc/${findPostmaster(node.installation)?.pid}/oom_score_adj`, 'utf8')).toBe('900\n');
     expect(await node.sql("SELECT pg_read_file('/proc/self/oom_score_adj')")).toBe('0\n');
