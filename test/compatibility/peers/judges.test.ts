@@ -10,6 +10,7 @@ Nov 25 13:24:12 node1 heartbeat: [16]: info: Link node2:eth1 up.
 2026/11/25_13:24:22  ip-request-resp(default)[215]:    received ip-request-resp 192.168.1.100/24/eth0 OK yes
 Nov 25 13:24:22 node1 heartbeat: [16]: WARN: MSG[3] : [(1)srcuuid=0x55d0(36 27)]
 Nov 25 13:24:22 node1 heartbeat: [16]: WARN: Gmain_timeout_dispatch: Dispatch function for send local status took too long to execute: 90 ms (> 50 ms) (GSource: 0x55)
+Nov 25 13:24:22 node1 heartbeat: [16]: WARN: G_CH_prepare_int: working on write child took 120 ms (> 100 ms)
 Nov  5 03:04:12 node1 heartbeat: [16]: CRIT: Cluster node node2 returning after partition.
 `;
 

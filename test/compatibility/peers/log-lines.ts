@@ -11,7 +11,8 @@ export interface LogLine {
 const complaining = new Set(['WARN', 'WARNING', 'ERROR', 'CRIT', 'CRITICAL', 'EMERG', 'ALERT']);
 
 /** Warnings about Heartbeat's own late main loop, which do not depend on the peer. */
-const aboutThisComputer = /^G\w+: Dispatch function for .* (was delayed|took too long to execute)/;
+const aboutThisComputer =
+  /^G\w+: (Dispatch function for .* (was delayed|took too long to execute)|working on .* took \d+ ms)/;
 
 /** A line of the daemon: `Nov 25 13:24:12 node1 heartbeat: [16]: WARN: text`. */
 const daemonLine = /^[A-Z][a-z]{2} +\d+ [\d:]{8} \S+ \S+ \[\d+\]: ([A-Za-z]+): ?(.*)$/;
