@@ -7,6 +7,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import type { WitnessConfiguration } from '../../../../../src/core/config/runtime/witness.ts';
 import { raiseStartPriority } from '../../../../../src/io/system/start-priority.ts';
 import { makeCertificateRequest } from '../../../../../src/io/witness/qnetd/certificate-request.ts';
@@ -57,29 +58,18 @@ export async function startQnetd(options: QnetdOptions = {}): Promise<QnetdServe
   const directory = mkdtempSync(join(tmpdir(), 'qnetd-'));
   const socket = join(directory, 'socket');
   let serial = 0;
-  const certutil = (words: string[], input = ''): string =>
-    execFileSync('certutil', [...words, '-d', directory], { input, encoding: 'utf8', stdio: 'pipe' });
-  const create = (nickname: string, commonName: string, words: string[], input = ''): string =>
-    certutil(
-      [
-        '-S',
-        '-n',
-        nickname,
-        '-s',
-        `CN=${commonName}`,
-        '-m',
-        String(++serial),
-        '-z',
-        join(directory, 'noise'),
-        ...words,
-      ],
-      input,
-    );
+  const certutil = (words: string[]): string =>
+    execFileSync('certutil', [...words, '-d', directory], { encoding: 'utf8', stdio: 'pipe' });
+  // A key takes seconds on a busy machine, and must not block the other lab tests of this process.
+  const create = async (nickname: string, commonName: string, words: string[], input = ''): Promise<void> => {
+    const subject = ['-n', nickname, '-s', `CN=${commonName}`, '-m', String(++serial)];
+    await execa('certutil', ['-S', ...subject, '-z', join(directory, 'noise'), ...words, '-d', directory], { input });
+  };
   writeFileSync(join(directory, 'noise'), directory.repeat(4));
   certutil(['-N', '--empty-password']);
   // The input answers the questions of -2: a CA, no limit on the path length, not critical.
-  create('QNet CA', 'QNet CA', ['-x', '-t', 'CT,,', '-2', '-w', '-6', '-v', '60'], 'y\n\nn\n');
-  create('QNetd Cert', options.commonName ?? 'Qnetd Server', [
+  await create('QNet CA', 'QNet CA', ['-x', '-t', 'CT,,', '-2', '-w', '-6', '-v', '60'], 'y\n\nn\n');
+  await create('QNetd Cert', options.commonName ?? 'Qnetd Server', [
     '-c',
     'QNet CA',
     '-t',
