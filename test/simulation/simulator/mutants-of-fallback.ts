@@ -84,6 +84,7 @@ const mutants: readonly Mutant[] = [
     file: 'src/core/node/host-events.ts',
     find: "if (fallback === 'pending' || fallback === 'active') askAboutLivePeer(state);",
     replace: '',
+    test: 'test/unit/core/node/host-events-rules.test.ts',
   },
   {
     name: 'two_node off stops the survivor',

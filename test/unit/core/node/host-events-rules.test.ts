@@ -29,6 +29,7 @@ import {
   type Change,
   crashed,
   dbIs,
+  delayed,
   effectsOf,
   joining,
   knownContact,
@@ -231,6 +232,15 @@ it('ignores the end of the lease after it has left', () => {
   const releases = (change: Change) =>
     after((state) => leaseChanged(state, { type: 'lease', nowUs, view }), change).rejoinDue;
   expect([releases({}), releases({ stage: 'left' })]).toEqual([true, false]);
+});
+
+it("asks for the live peer's power once a fallback is near or active, to find a wrong outlet", () => {
+  const asks = (fallback: NonNullable<NodeState['fallback']>, change: Change = {}) => {
+    const state = after((node) => leaseChanged(node, { type: 'lease', nowUs, fallback }), delayed, change);
+    return effectsOf(state, 'probeFenceDevice').some(({ power }) => power);
+  };
+  expect([asks('pending'), asks('active'), asks('changing')]).toEqual([true, true, false]);
+  expect(asks('active', { state: { fallback: 'active' } })).toBe(false);
 });
 
 it('releases its resources for a false fencing or an ended sbd daemon only while it is in the cluster', () => {
