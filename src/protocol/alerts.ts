@@ -104,6 +104,8 @@ export const verdictConditions = ['healthy', 'degraded', 'unprotected', 'down'] 
 export interface VerdictAlert extends Common, Verdict {
   readonly kind: 'verdict';
   readonly condition: (typeof verdictConditions)[number];
+  /** Only in a mail: the text of the events that came before this verdict. */
+  readonly incident?: string;
 }
 
 /**

@@ -153,17 +153,18 @@ export function createAlerts(options: AlertsOptions): Alerts {
     const informed = targets.filter((target) => deliveries.take(recipientKey(target), due.alert, nowMs()));
     const others = targets.filter((target) => !informed.includes(target));
     const mail = combined([...events, due])!;
+    const earlier = combined(events);
     post(
       due,
       others.filter(({ kind }) => kind !== 'mail'),
     );
     post(
-      { ...mail, alert: { ...due.alert, text: mail.alert.text } },
+      { ...mail, alert: { ...due.alert, text: mail.alert.text, ...(earlier && { incident: earlier.alert.text }) } },
       mails.filter((one) => others.includes(one)),
     );
     if (events.some(({ alert }) => reportsProblem(alert)))
       post(
-        combined(events),
+        earlier,
         mails.filter((one) => informed.includes(one)),
       );
   }

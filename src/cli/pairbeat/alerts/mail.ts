@@ -110,7 +110,10 @@ const reasonLines = ({ text, advice }: VerdictReason): string[] => [
 function textOf({ text, reportedBy, time, sequence, alert }: Message): string {
   return [
     ...(alert.kind === 'verdict' && alert.reasons.length > 0
-      ? alert.reasons.flatMap(reasonLines)
+      ? [
+          ...(alert.incident === undefined ? [] : [plainText(alert.incident), '']),
+          ...alert.reasons.flatMap(reasonLines),
+        ]
       : [plainText(text), '']),
     `Reported by ${reportedBy} at ${time} (${alert.kind}; alert ${sequence}).`,
     'For the current state, run: pairbeat status',

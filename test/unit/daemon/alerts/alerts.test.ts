@@ -206,6 +206,19 @@ describe('a mail', () => {
     expect(headers.join(' ')).toContain('[pairbeat] PROBLEM node1: httpd on node1: start timeout');
   });
 
+  it('has the events of an incident before the reasons of its verdict', async () => {
+    const received: string[] = [];
+    const port = await listening(mailServer(received));
+    const message = await messageOf(`alert_mail ops@example.com\nalert_smtp 127.0.0.1:${port}\n`, lost);
+    const alert: Alert = {
+      ...{ kind: 'verdict', node: 'node1', condition: 'degraded', state: 'degraded', canFailOver: true, text: '' },
+      reasons: [{ state: 'degraded', code: 'link', text: 'A link is down.', advice: '' }],
+      incident: 'node2 is dead; web runs on node1',
+    };
+    await sendMail({ ...message, alert }, 'ops@example.com');
+    expect(received.join('\n')).toContain('\n\nnode2 is dead; web runs on node1\n\nA link is down.\n');
+  });
+
   it('times out if the server does not answer', async () => {
     const port = await listening(createServer(() => {}));
     const message = await messageOf(

@@ -61,6 +61,16 @@ it('a power cut gives one mail, and a webhook keeps each event', async () => {
   expect(got.webhook).toHaveLength(5);
 });
 
+it('a verdict carries the events of its incident for the body of the mail', async () => {
+  const { hold, first } = await pairOf(['node2']);
+  const lastMail = () => vi.mocked(delivery.attemptDelivery).mock.calls.findLast(([, { kind }]) => kind === 'mail')![2];
+  for (const alert of [lost, fenced, runs('web')]) first.send(alert);
+  await hold('survival-alone');
+  expect(lastMail().alert).toMatchObject({ kind: 'verdict', incident: 'lost; fenced; web runs' });
+  await hold('link');
+  expect(lastMail().alert).not.toHaveProperty('incident');
+});
+
 it.each(['', 'node1', 'node2'])('each finding is sent once, and so is its end (no server: %s)', async (node) => {
   const { got, hold } = await pairOf(['node1', 'node2'], node);
   for (const codes of [['link'], ['link', 'agent-finding'], ['link', 'agent-finding'], ['link'], []])
