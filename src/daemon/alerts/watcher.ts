@@ -10,6 +10,7 @@
 
 import type { Problem } from '../../core/base/result.ts';
 import { maskValue } from '../../core/base/secret.ts';
+import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { AttributeValue } from '../../core/node/effects.ts';
@@ -62,7 +63,7 @@ export class AlertWatcher {
       },
       settled: (nowUs) => {
         journal.settled(nowUs);
-        this.#compareAlarms();
+        this.#compareAlarms(nowUs);
       },
     };
   }
@@ -159,8 +160,8 @@ export class AlertWatcher {
   }
 
   /** Sends an alert for each alarm that the core has raised or cleared since the last call. */
-  #compareAlarms(): void {
-    const { node, lease } = this.#engine;
+  #compareAlarms(nowUs: Microseconds): void {
+    const { node, lease, transport } = this.#engine;
     const { options } = node;
     const lost = lease.witness.problem && { problem: { code: 'witness-lost', fields: { node: options.self } } };
     const alarms: ReadonlyMap<string, Raised> =
@@ -171,8 +172,10 @@ export class AlertWatcher {
       const text = isOver ? `resolved: ${what}` : `${what}${advice === '' ? '' : ` -> ${advice}`}`;
       this.#send({ kind: 'alarm', node: options.self, code: problem.code, isOver, text });
     };
+    // A keepalive that the peer sent before it heard this daemon looks like a one-way link.
+    const isStarting = nowUs - transport.startedUs < options.deadtimeMs * usPerMs;
     for (const [name, { problem }] of alarms) {
-      if (this.#alarms.has(name)) continue;
+      if (this.#alarms.has(name) || (isStarting && problem.code === 'peer-does-not-hear-us')) continue;
       this.#alarms.set(name, problem);
       send(problem, false);
     }

@@ -80,3 +80,17 @@ it('reports only the beginning and the end of an alarm', async () => {
     { kind: 'alarm', code: 'no-such-group', isOver: true },
   ]);
 });
+
+it('reports a peer that does not hear this node only if that outlasts the first deadtime', async () => {
+  const { nodes, alerts } = await watchedPair();
+  const [, { engine, recorder }] = nodes;
+  const { startedUs } = engine.transport;
+  const code = 'peer-does-not-hear-us';
+  alerts.length = 0;
+  engine.node.alarms.set(code, { problem: { code, fields: { node: 'node1' } }, sinceUs: startedUs });
+  const endUs = startedUs + engine.node.options.deadtimeMs * 1000;
+  watcher!.wrapJournal(recorder).settled(endUs - 1);
+  expect(alerts).toEqual([]);
+  watcher!.wrapJournal(recorder).settled(endUs);
+  expect(alerts).toMatchObject([{ kind: 'alarm', code, isOver: false }]);
+});
