@@ -126,7 +126,8 @@ export const keptFileMessages = {
   },
   'kept-files-rejected': {
     what: '{node} has gone back to its previous files, because "{test}" fails there with the changes[ in {paths}]: {error}.',
-    advice: 'Provide what is missing, for example with "pairbeat add files", and run "pairbeat files sync".',
+    advice:
+      'If a file is missing there, run "pairbeat add files" with its folder and these paths together. After any other repair, repeat your command or run "pairbeat files sync".',
   },
   'kept-files-not-replaced': {
     what: '{node} has gone back to its previous files, because {path} was changed meanwhile, or holds a file that is never copied.',
