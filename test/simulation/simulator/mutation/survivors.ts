@@ -34,9 +34,15 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      'src/core/lease/fallback.ts trackOutage: usableSinceUs !== undefined && nowUs >= usableSinceUs + backAfterUs => nowUs >= usableSinceUs + backAfterUs',
+      'src/core/lease/fallback.ts trackOutage: usableSinceUs !== undefined && (witness.last?.askedUs ?? 0) >= usableSinceUs + backAfterUs => (witness.last?.askedUs ?? 0) >= usableSinceUs + backAfterUs',
     judgement: 'equivalent',
     why: 'Without that time the sum is NaN, so the comparison is false too.',
+  },
+  {
+    mutant:
+      "src/core/node/host-events.ts leaseChanged: fallback === 'pending' || fallback === 'active' => fallback === 'active'",
+    judgement: 'harmless',
+    why: 'For `pending`, `probeFenceDevices` has just asked the same devices for the power, unless the node has left.',
   },
   {
     mutant: 'src/core/lease/binding.ts keepTo: bound === undefined => false',
@@ -229,12 +235,6 @@ export const survivors: readonly Judgement[] = [
       "src/core/node/fencing/workflow.ts isPeerGone: stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never') => (state.peer.presence === 'silent' || state.peer.presence === 'never')",
     judgement: 'equivalent',
     why: 'A stall resets fencing itself, and a node that is not a member begins no attempt.',
-  },
-  {
-    mutant:
-      'src/core/node/membership/membership.ts settleMembership: proof.confirmedUs >= state.waitingSinceUs => proof.confirmedUs > state.waitingSinceUs',
-    judgement: 'harmless',
-    why: 'A tie on one microsecond.',
   },
   {
     mutant:

@@ -104,3 +104,11 @@ it('cedes a vote that it cannot release, once the outvoted peer knows what outli
   expect(settled(...blocking)).toEqual([true, 'witness-vote-ceded']);
   expect(settled(...blocking, unknownExemption)).toEqual([false]);
 });
+
+it('leaves its vote with the peer during a fallback, until the peer is free', () => {
+  const fallingBack: Change = { record: { awayWitness: 'w' }, exchange: { terms: undefined } };
+  const withPeer = (...flags: LeaseMessage['flags']) =>
+    settled(offered, unreachable, fallingBack, { received: { serves: 1, flags } });
+  expect(withPeer('noWitness')).toEqual([true]);
+  expect(withPeer('noWitness', 'free')).toEqual([true, 'witness-vote-recalled']);
+});

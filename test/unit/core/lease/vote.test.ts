@@ -31,6 +31,7 @@ function applied(rule: (step: LeaseStep) => void, ...changes: Change[]): LeaseSt
 }
 
 const outvoted: Change = { witness: { wasOutvoted: true } };
+const free: Change = { record: { awayWitness: 'w', bound: undefined } };
 const noWitness: Change = { facts: { witness: undefined } };
 const observed = { id: 'a', conflicts: 0 };
 const peerObserves: Change = { received: { source: { choice: { kind: 'none' }, observed } } };
@@ -92,6 +93,12 @@ describe('the next request', () => {
     ['claim', 'a node boots alone and the witness has state', [booted]],
     ['check', 'a node boots alone and the witness has none', [booted, stateless]],
     ['claim', 'a node boots alone without wait_for_all', [booted, stateless, { facts: { waitsForAll: false } }]],
+    ['check', 'a free node has only lost its peer', [free]],
+    ['claim', 'a free node has fenced its peer', [free, fenced]],
+    ['claim', 'the peer of a free node has ended', [free, { facts: { peerIs: 'ended' } }]],
+    ['check', 'the witness cannot remember a free survivor', [free, fenced, stateless]],
+    ['check', 'a free survivor has ceded its vote', [free, fenced, ceded]],
+    ['check', 'a free survivor has no agreed source', [free, fenced, source('proposed')]],
   ])('is %s if %s', (request, _, changes) => expect(asked(...changes)?.request).toBe(request));
 
   it('needs a witness, and a renewal since the vote was dropped or the record was found missing', () => {
@@ -160,6 +167,10 @@ describe('an answer', () => {
 
   it("does not outvote a node that holds the peer's vote", () => {
     expect([claimed(lost).wasOutvoted, claimed(lost, holdsCession).wasOutvoted]).toEqual([true, false]);
+  });
+
+  it('is not logged as a vote won or lost by a free node, which needs none', () => {
+    for (const answer of [won, lost]) expect(logged(answered('claim', answer, free))).toEqual([]);
   });
 
   it('gives a vote only for the pending claim', () => {

@@ -18,6 +18,7 @@ import {
 } from '../../../../src/core/node/host-events.ts';
 import { managerOf } from '../../../../src/core/node/managers.ts';
 import type { NodeState } from '../../../../src/core/node/state.ts';
+import { type NodeSituation, situation } from './groups/situation.ts';
 import { LoneNode, nodeOptions, resourceOf } from './lone-node.ts';
 import {
   after,
@@ -122,6 +123,18 @@ it('probes a renamed resource like an added one, unless its operation was interr
   expect(renamed('former', 'running')).toEqual(['probed', false]);
   expect(renamed('former', 'unknown')).toEqual(['unknown', undefined]);
   expect(booted({}).groups[0]?.isNew).toBeUndefined();
+});
+
+it('marks an adopted group for retries only if it is an incomplete line of haresources', () => {
+  const adopted = (mode: NodeSituation, missing?: string) => {
+    const [state, db] = situation({ db: {} }, { ...mode, stage: 'joining', set: { nowUs } });
+    if (missing) db.wanted = { ...db.configuration, resources: [resourceOf('db'), resourceOf(missing)] };
+    boot(state, bootEvent({}, listing()));
+    return [db.ownership, db.adoptedPart];
+  };
+  expect(adopted({ crm: 'none' }, 'web')).toEqual(['running', {}]);
+  expect(adopted({ crm: 'none' })).toEqual(['running', undefined]);
+  expect(adopted({}, 'web')).toEqual(['running', undefined]);
 });
 
 it('does not report an interrupted operation as a resource that was left running', () => {
@@ -241,6 +254,15 @@ it("asks for the live peer's power once a fallback is near or active, to find a 
   };
   expect([asks('pending'), asks('active'), asks('changing')]).toEqual([true, true, false]);
   expect(asks('active', { state: { fallback: 'active' } })).toBe(false);
+});
+
+it('probes the devices once when a fallback is near, since they may have failed with the witness', () => {
+  const probes = (fallback: NonNullable<NodeState['fallback']>, change: Change = {}) => {
+    const state = after((node) => leaseChanged(node, { type: 'lease', nowUs, fallback }), change);
+    return effectsOf(state, 'probeFenceDevice').filter(({ power }) => !power).length;
+  };
+  expect([probes('pending'), probes('changing'), probes('active')]).toEqual([1, 0, 0]);
+  expect(probes('pending', { state: { fallback: 'pending' } })).toBe(0);
 });
 
 it('releases its resources for a false fencing or an ended sbd daemon only while it is in the cluster', () => {

@@ -1,7 +1,7 @@
 /** The warnings about an attempt that was cancelled. */
 import { expect, it } from 'vitest';
 import { cancelAttempt, settleCancelledAttempt } from '../../../../../src/core/node/fencing/cancelled-attempt.ts';
-import { after, type Change, departed, later, logged, nowUs, silent } from '../node-changes.ts';
+import { after, alarmsOf, type Change, departed, later, logged, nowUs, silent } from '../node-changes.ts';
 
 const settled = (isReported: boolean, ...changes: Change[]) =>
   after(
@@ -17,6 +17,10 @@ it('cancels nothing without an attempt', () => {
 it('warns once when the peer is heard', () => {
   expect(logged(settled(false))).toEqual(['warning fencing-called-back']);
   expect(logged(settled(true))).toEqual([]);
+});
+
+it('keeps the alarm while the attempt can still take effect', () => {
+  expect(alarmsOf(settled(false))).toEqual(['fencing-called-back']);
 });
 
 it('forgets the attempt when it can no longer take effect', () => {

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { type FencePhase, fencePhaseOf } from '../../../../../src/core/node/fencing/fencing-state.ts';
 import type { FencePower } from '../../../../../src/core/node/fencing/settings.ts';
 import {
+  acceptLeaseEnd,
   confirmPeerOff,
   fenceResult,
   resetFencing,
@@ -45,6 +46,8 @@ import {
   waiting,
   witnessOnly,
 } from '../node-changes.ts';
+import { acts, intents } from './intent-changes.ts';
+import { sickPeer } from './sickness-changes.ts';
 
 const settled = (...changes: Change[]) => after(settleFencing, ...changes);
 const recording: Change = { phase: 'recording', fencing: { unrecorded: byDevice, dueUs: nowUs + 1 } };
@@ -52,6 +55,9 @@ const failedStop: Change = { fencing: { mustFencePeer: true } };
 const unresponsive: Change = { fencing: { unresponsivePeer: 'due' } };
 const leaseEnded = leased({ peerEndedBy: 'watchdog' });
 const proofDemanded: Change = { fencing: { pairRule: { kind: 'proof' } } };
+const acting = intents({}, { own: { kind: 'uncontested' } });
+/** The peer does not hear this node, so it is this node that must yield. */
+const bothAct: Change = { ...intents(acts, { own: { kind: 'uncontested' } }), peer: { notReceivingSinceUs: 1 } };
 const latePeerWas = (power: FencePower): Change => ({
   ...silent,
   fencing: { lateQuery: { askedUs: 0, peerHeardUs: 0, answers: new Map([['ipmi', power]]) } },
@@ -70,6 +76,11 @@ it.each<[FencePhase, string, Change[]]>([
   ['attempting', 'it is unresponsive', [unresponsive]],
   ['waiting', 'both nodes may be fencing', [silent, delayed]],
   ['attempting', 'the vote has decided the race', [silent, delayed, leased()]],
+  [
+    'waiting',
+    'the peer may be free and need no vote',
+    [silent, delayed, leased(), { state: { fallback: 'changing' } }],
+  ],
   ['attempting', 'a failed stop leaves no race', [failedStop, delayed]],
   ['idle', 'the vote is lost during the request', [silent, waiting(), leased({ hasVote: false })]],
   ['waiting', 'a confirmation is being checked', [silent, waiting(0, nowUs), confirming()]],
@@ -77,6 +88,12 @@ it.each<[FencePhase, string, Change[]]>([
   ['confirmed', 'a maintenance begins after the success', [silent, recording, later(1), inMaintenance]],
   ['recording', 'the lease of the peer has ended', [silent, leaseEnded, noDevices]],
   ['attempting', 'it has ended before a device was tried', [silent, leaseEnded]],
+  ['recording', 'it has ended for an unheard peer, which no device may fence', [unheard, leaseEnded]],
+  [
+    'recording',
+    'it has ended and this node lacks the vote to use a device',
+    [silent, leased({ peerEndedBy: 'watchdog', hasVote: false })],
+  ],
   ['confirmed', 'it ends after the success', [silent, leaseEnded, recording, later(1)]],
   ['attempting', 'it ends during an order', [silent, leaseEnded, ordered]],
   ['idle', 'it ends while this node leaves', [silent, leaseEnded, leaving]],
@@ -147,6 +164,7 @@ it.each<[string, string, Change[]]>([
   ['a silent peer', 'warning fencing-needed', [silent]],
   ['an unresponsive peer', 'warning fencing-unresponsive', [unresponsive]],
   ['a failed stop', 'warning fencing-failed-stop', [failedStop]],
+  ['a sick peer', 'warning fencing-sick-peer', [sickPeer()]],
   ['an order', 'notice fencing-attempt', [ordered]],
   ['a failed stop without a device', 'critical fencing-no-device', [failedStop, noDevices]],
   ['a failed stop with only a witness', 'critical fencing-no-watchdog', [failedStop, witnessOnly, leased()]],
@@ -205,3 +223,72 @@ it('carries out an order while it is joining', () => {
 it('begins no request without the vote', () => {
   expect(logged(settled(silent, leased({ hasVote: false })))).toEqual([]);
 });
+
+it('yields to a peer that acts too: it cancels its attempt and waits, but never gives up a proof', () => {
+  const state = settled(failedStop, attempting(), bothAct);
+  expect(effectsOf(state, 'endFence')).toHaveLength(1);
+  expect([fencePhaseOf(state.fencing), state.fencing.ordered]).toEqual(['waiting', undefined]);
+  expect(settled(failedStop, attempting(), bothAct, proven(byWatchdog)).fencing.proof).toEqual(byWatchdog);
+});
+
+it('counts every attempt of the new request toward an order after it has yielded', () => {
+  const order = { who: 'root', action: 'off', requestId: 1, before: 1 } as const;
+  expect(settled(attempting(), bothAct, { fencing: { ordered: order } }).fencing.ordered).toEqual({
+    ...order,
+    before: 0,
+  });
+});
+
+it('ends its intent with a proof, unless that has overtaken an attempt', () => {
+  const intent = (...changes: Change[]) =>
+    after(acceptLeaseEnd, silent, leaseEnded, ...changes).fencing.intents?.own.kind;
+  expect(intent(waiting(), intents({}, { own: { kind: 'resetting' } }))).toBe('idle');
+  expect(intent(attempting(), acting)).toBe('uncontested');
+});
+
+it('ends the intent of an overtaken attempt when its result arrives', () => {
+  expect(succeeded(attempting(), acting, proven(byWatchdog)).intents?.own.kind).toBe('idle');
+});
+
+it('keeps its intent after the result of an earlier request, and while an SBD device has yet to take effect', () => {
+  const nextRequest = [waiting(), { fencing: { requestId: 1 } }, intents({}, { own: { kind: 'resetting' } })];
+  expect(succeeded(attempting(), ...nextRequest).intents?.own.kind).toBe('resetting');
+  expect(succeeded(sbdDevice(), attempting('sbd'), acting).intents?.own.kind).toBe('uncontested');
+});
+
+it('announces a reset by the watchdog only if the peer can be asked for it', () => {
+  const intent = (change: Change) =>
+    settled(ordered, witnessOnly, leased({ ability: 'watchdog' }), intents(), change).fencing.intents?.own.kind;
+  expect([intent({}), intent(silent)]).toEqual(['asking', 'idle']);
+});
+
+it.each<[FencePhase, string, Change[]]>([
+  ['recording', 'the lease has ended', [leaseEnded]],
+  ['idle', 'the lease has not ended', [leased()]],
+  ['idle', 'a device has an order to carry out', [leaseEnded, ordered]],
+  ['recording', 'no device can carry out the order', [leaseEnded, ordered, noDevices]],
+])('without the wait for the devices, the request is %s if %s', (phase, _, changes) =>
+  expect(fencePhaseOf(after(acceptLeaseEnd, silent, ...changes).fencing)).toBe(phase),
+);
+
+it('bounds the wait for a request that begins after the end of the lease', () => {
+  expect(settled(silent, leaseEnded).timers.armed.get('fence wait')).toBe(nowUs + 45_000_000);
+});
+
+it('warns that the wait for the devices is over only if there was one and an attempt still runs', () => {
+  const overdue: Change = { fencing: { requestedUs: nowUs - 45_000_000 } };
+  const log = (...changes: Change[]) => logged(settled(silent, leaseEnded, overdue, ...changes));
+  expect(log(attempting())).toEqual(['warning fence-wait-over', 'notice peer-lease-ended']);
+  expect(log(waiting(1))).toEqual(['notice peer-lease-ended']);
+  expect(log(attempting(), { settings: { fenceWaitMs: 0 } })).toEqual(['notice peer-lease-ended']);
+});
+
+it.each(['joining', 'member'] as const)(
+  'keeps waiting for a peer that is off but may have newer data, in the stage %s',
+  (stage) => {
+    const off: Change = { fencing: { power: { is: 'off', device: 'ipmi', repliedUs: nowUs } } };
+    const phase = (fallback: 'active' | 'deferring') =>
+      fencePhaseOf(settled(unheard, off, { stage, state: { fallback } }).fencing);
+    expect([phase('active'), phase('deferring')]).toEqual(['recording', 'idle']);
+  },
+);

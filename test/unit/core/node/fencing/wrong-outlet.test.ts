@@ -20,6 +20,11 @@ it.each<[string, Change]>([
   ['the device has reported ON before', { fencing: { reportedOn: new Set(['ipmi']) } }],
 ])('suspects nothing if %s', (_, change) => expect(suspects('off', change)).toBeUndefined());
 
+it('suspects a device without a delay too, if the pair falls back on it or is about to', () => {
+  expect(suspects('off', { settings: { fixedDelayMs: 0 }, state: { fallback: 'active' } })).toBe('ipmi');
+  expect(suspects('off', leased(), { state: { fallback: 'pending' } })).toBe('ipmi');
+});
+
 it('reads the suspicion of the peer, and adds nothing to the state without one', () => {
   const read = (fields: Record<string, string>) =>
     after((state) => readWrongOutlet(state, messageOf('status', fields)));

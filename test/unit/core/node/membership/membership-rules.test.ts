@@ -21,6 +21,7 @@ import {
   after,
   alarmsOf,
   asking,
+  byOperator,
   type Change,
   dbIs,
   heartbeatPeer,
@@ -118,6 +119,11 @@ it('joins on inherited evidence after three keepalives, or when the wait is over
   for (const evidence of [proven(), departedEarlier])
     expect([stage(evidence), stage(evidence, later(300_000))]).toEqual(['joining', 'member']);
   expect(stage(proven(), { alarm: 'peer-does-not-hear-us' }, later(600_000))).toBe('member');
+});
+
+it('joins at once if the peer is confirmed off during the wait', () => {
+  const confirmed = proven({ ...byOperator, confirmedUs: nowUs });
+  expect(stageOf(after(settleMembership, joining, justBooted, unheard, confirmed))).toBe('member');
 });
 
 it('does not join its peer before the first lease', () => {
