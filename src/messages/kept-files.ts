@@ -127,7 +127,7 @@ export const keptFileMessages = {
   'kept-files-rejected': {
     what: '{node} has gone back to its previous files, because "{test}" fails there with the changes[ in {paths}]: {error}.',
     advice:
-      'If a file is missing there, run "pairbeat add files" with its folder and these paths together. After any other repair, repeat your command or run "pairbeat files sync".',
+      'If a file is missing there, run "pairbeat add files" with both its folder and the folders that you want to copy. For paths that are already added, "pairbeat files sync" tries again.',
   },
   'kept-files-not-replaced': {
     what: '{node} has gone back to its previous files, because {path} was changed meanwhile, or holds a file that is never copied.',

@@ -31,7 +31,7 @@ export const replaceMessages = {
   'replace-login-failed': {
     what: 'The login to {host} with ssh and sudo failed: {reason}.',
     advice:
-      'Check that the host is on, and that "ssh {host}" reaches it. Then repeat "pairbeat replace {host}" on a terminal, where it can ask for passwords. It needs root there, or a user with sudo (USER@HOST). To use your ssh agent under sudo, run "sudo --preserve-env=SSH_AUTH_SOCK".',
+      'Check that the host is on, and that "ssh {host}" reaches it. Repeat "pairbeat replace {host}" on a terminal, where it can ask for passwords. It needs root there, or a user with sudo (USER@HOST). To use your ssh agent under sudo, run "sudo --preserve-env=SSH_AUTH_SOCK".',
   },
   'replace-host-key': {
     what: 'ssh does not trust the host key of {host}: {reason}.',
