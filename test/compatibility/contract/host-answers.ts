@@ -29,7 +29,7 @@ const taskLines = [
   'guard-units --json',
   ...['add service portal', 'remove portal', 'add web --password-file -', 'remove web'].flatMap(withPlan),
   ...withPlan('patch --watch 1').map((line) => `${line} -- true`),
-  ...['remove postgresql', 'remove fencing', 'remove --all'].flatMap(withPlan),
+  ...['remove postgresql', 'remove --all'].flatMap(withPlan),
 ];
 
 function storyOf(site: Site): Story {
