@@ -208,7 +208,9 @@ describe('alerts', () => {
     await listening(mailServer(received), smtpPort);
     const restartedAt = new Date().toISOString();
     const next = await running();
-    const times = (): string[] => received.flatMap((line) => /^Reported by node1 at (\S+)/.exec(line)?.[1] ?? []);
+    // The encoding quoted-printable can break a line anywhere.
+    const unfolded = (): string => received.join('\n').replaceAll('=\n', '');
+    const times = (): string[] => unfolded().match(/(?<=^Reported by node1 at )\S+Z/gm) ?? [];
     await until(() => times().some((time) => time > restartedAt));
     expect(times()[0]! < restartedAt).toBe(true);
     expect(times()).toEqual(times().sort());
