@@ -12,14 +12,15 @@ import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
 import { schema } from '../postgresql/clients.ts';
 import { Database, until } from '../postgresql/database.ts';
-import { recoversWithoutFindings, reports } from '../postgresql/operation/checks.ts';
+import { becomeActive, recoversWithoutFindings, reports } from '../postgresql/operation/checks.ts';
+import { BackupPage } from '../postgresql/operation/pgbackrest.ts';
 import { createCluster, dumpLogs, serviceAddress, sql } from '../postgresql/pair.ts';
 import { queryAt } from '../postgresql/session.ts';
 import { addPostgresql } from '../power-cuts/pair.ts';
 import { InitPage } from '../recipes/init-page.ts';
 import { addStrip, basePackages, initPair, isServed } from './pair.ts';
 
-const packages: readonly string[] = [...basePackages, 'postgresql', 'locales'];
+const packages: readonly string[] = [...basePackages, 'postgresql', 'pgbackrest', 'locales'];
 const section = (heading: string): InitPage => new InitPage('operate/upgrade-system.md', heading);
 const upgradeMs: number = 1_800_000;
 
@@ -34,6 +35,7 @@ const runsDebian13 = (host: Host): void => assert.match(host.read('/etc/debian_v
 function story(site: Site): Story {
   const [node1, node2] = site.hosts;
   const [release, major] = [section('Debian 12 to 13'), section('PostgreSQL 15 to 17')];
+  const backups = new BackupPage(site, 15);
   let database: Database;
 
   async function upgrade(host: Host): Promise<void> {
@@ -74,6 +76,13 @@ function story(site: Site): Story {
       database = new Database(site, undefined);
       await recoversWithoutFindings(database);
     },
+    'pgBackRest archives and backs up that database': async () => {
+      await backups.setUp(database);
+      await node1.must(['pairbeat', 'move', node1.name]);
+      await database.serves(node1);
+      await recoversWithoutFindings(database);
+      assert.equal((await backups.labels(node1)).length, 1);
+    },
     "the replica's host is upgraded under writing clients, and the status names the collation": async () => {
       await upgrade(node2);
       await reports(node2, /another version of a collation/);
@@ -90,9 +99,12 @@ function story(site: Site): Story {
     },
     'the database changes to PostgreSQL 17 with every write': async () => {
       await type(node2, major.command('pairbeat remove'));
+      await site.both((host) => type(host, major.command('sed')));
+      await type(node2, major.command('runuser'));
       await type(node1, major.command('pg_dropcluster'));
       const add = major.command('pairbeat add').map((word) => word.replace('192.168.122.100', serviceAddress));
       await type(node2, add);
+      await type(node2, major.command('systemctl start'));
       await type(node2, major.command('pg_dropcluster'));
       await recoversWithoutFindings(database);
       assert.match((await queryAt(serviceAddress, 'show server_version', 60_000))?.[0] ?? '', /^17\./);
@@ -101,6 +113,14 @@ function story(site: Site): Story {
       await site.syncSetUp();
       await database.survivesLossOf(node2);
       await isServed();
+    },
+    'the other host continues the archive and the backups': async () => {
+      await node2.powerOn();
+      await recoversWithoutFindings(database);
+      await site.both((host) => becomeActive(host, 'pgbackrest-backup.timer'));
+      await backups.archiveLastWal(node1);
+      await type(node1, major.command('systemctl start'));
+      assert.equal((await backups.labels(node1)).length, 3);
     },
   };
 }

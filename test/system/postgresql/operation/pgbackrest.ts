@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
-import { copyRecipe, Page, type Placeholders } from '../../recipes/page.ts';
+import { copyRecipe, Page, type Placeholders, workFolder } from '../../recipes/page.ts';
 import type { Database } from '../database.ts';
 
 export const asPostgres: string = 'runuser -u postgres --';
@@ -11,10 +11,20 @@ export const repositoryOf = (site: Site): string => join(site.shared, 'backup');
 
 export class BackupPage extends Page {
   readonly #site: Site;
+  readonly #version: number;
 
-  constructor(site: Site) {
+  constructor(site: Site, version: number = 17) {
     super(site, 'postgresql/pgbackrest.md');
     this.#site = site;
+    this.#version = version;
+  }
+
+  override code(start: string, placeholders?: Placeholders): string {
+    return this.#withVersion(super.code(start, placeholders));
+  }
+
+  #withVersion(text: string): string {
+    return text.replace(/\b17(?=[-/ ]main)/g, String(this.#version));
   }
 
   async mountRepository(host: Host): Promise<void> {
@@ -27,6 +37,8 @@ export class BackupPage extends Page {
     for (const host of this.#site.hosts) {
       await this.mountRepository(host);
       await copyRecipe(host, 'postgresql');
+      for (const path of ['pgbackrest.conf', 'pgbackrest-backup.timer'].map((name) => join(workFolder, name)))
+        host.write(path, this.#withVersion(host.read(path)));
       await this.type(host, 'install -g');
     }
     await this.type(primary, `${asPostgres} pgbackrest --stanza=main stanza-create`);
