@@ -67,6 +67,8 @@ export function stagingOf({ settings, content }: VolumePlan, context: TaskContex
     return inOrder(
       unmount,
       () => pair.on(here, volumeSteps).takeDown(settings),
+      // The empty copy would otherwise resynchronize from the peer's earlier one, and then refuse the peer's empty copy.
+      () => pair.on(there, volumeSteps).takeDown(settings),
       () => onBoth(pair, volumeSteps, (steps) => steps.bringUp({ ...settings, isRepeated })),
       () => waitFor(context, connectMs, () => drbdIs(isConnected)),
       // Unused blocks need not be equal, so no first resynchronization is needed.

@@ -1,0 +1,34 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { stagingOf } from '../../../../../src/admin/procedures/add-volume/staging.ts';
+import { stepsThrough } from '../../../../../src/admin/procedures/runner/node-steps.ts';
+import { failure, success } from '../../../../../src/core/base/result.ts';
+
+/** Returns the steps in the order of their ends. The peer answers later, and the run ends before it needs DRBD. */
+async function prepare(failing: string) {
+  const runDir = mkdtempSync(join(tmpdir(), 'pairbeat-staging-'));
+  onTestFinished(() => rmSync(runDir, { recursive: true }));
+  const ended: string[] = [];
+  const on = (node: string) =>
+    stepsThrough(async (step) => {
+      if (node === 'node2') await nextTurn();
+      ended.push(`${node} ${step}`);
+      return node === 'node2' && [failing, 'bringUp'].includes(step)
+        ? failure('procedure-node-unavailable')
+        : success(undefined);
+    });
+  const pair = { nodes: ['node1', 'node2'], directories: { runDir }, on };
+  await stagingOf({ settings: { minor: 100 } } as never, { pair } as never).prepare(new Map([['disks', 'written']]));
+  return ended;
+}
+
+it("stops both copies of an interrupted run before it starts an empty one, which would resync from the peer's", async () => {
+  expect(await prepare('bringUp')).toEqual(['node1 takeDown', 'node2 takeDown', 'node1 bringUp', 'node2 bringUp']);
+});
+
+it('starts no empty copy if the peer cannot stop its earlier one', async () => {
+  expect(await prepare('takeDown')).toEqual(['node1 takeDown', 'node2 takeDown']);
+});
