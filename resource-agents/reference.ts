@@ -1,7 +1,4 @@
-/**
- * Generates docs/reference/agents.md from the descriptions of the built-in agents. A test compares the page with this
- * output. No program uses this file at run time.
- */
+/** Generates docs/reference/agents.md from the descriptions of the built-in agents. */
 import type { AgentParameter } from './context.ts';
 import { PostgreSQL } from './PostgreSQL.ts';
 import {

@@ -95,12 +95,6 @@ function exitStatus({ exitStatus: status }: ManualPage): string[] {
   if (status === undefined) return [];
   const codes = blocksOf(readFileSync(join(reference, 'exit-codes.md'), 'utf8'));
   const isHeading = codes.some((block) => block.kind === 'heading' && block.text === status);
-  const blocks = isHeading ? partBelow(codes, status).map(withoutProblems) : [];
+  const blocks = isHeading ? partBelow(codes, status) : [];
   return ['.SH EXIT STATUS', ...(isHeading ? blocks.flatMap(roffOf) : [inline(status)])];
-}
-
-/** Drops the column of problem codes, which is too long for a man page. */
-function withoutProblems(block: Block): Block {
-  if (block.kind !== 'table' || block.head[2] !== 'problems') return block;
-  return { ...block, head: block.head.slice(0, 2), rows: block.rows.map((row) => row.slice(0, 2)) };
 }

@@ -1,7 +1,4 @@
-/**
- * Generates docs/reference/cluster-options.md from the tables of CIB options in `src/core/cib/options`. A test compares
- * the page with this output. No program uses this file at run time.
- */
+/** Generates docs/reference/cluster-options.md from the tables of CIB options in `src/core/cib/options`. */
 
 import type { OptionDefinition } from '../core/cib/options/option.ts';
 import { cloneOptions, groupOptions } from '../core/cib/options/resource-options.ts';

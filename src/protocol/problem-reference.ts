@@ -1,7 +1,4 @@
-/**
- * Generates docs/reference/problems.md from the message catalogue, and the table in docs/reference/exit-codes.md from
- * the exit code map. Tests compare the pages with this output. No program uses this file at run time.
- */
+/** Generates docs/reference/problems.md from the message catalogue and the exit code map, for the build. */
 
 import { catalogue } from '../messages/catalogue.ts';
 import { type ExitName, exitCodeOf, exitCodes } from './exit-codes.ts';
@@ -23,7 +20,7 @@ export function problemsReference(): string {
       parts.push(`| \`${code}\` | ${[what, meaning, advice].map(escaped).join(' | ')} |`);
     parts.push('');
   }
-  parts.push('Generated from `src/messages`.', '');
+  parts.push('## Exit codes', '', exitCodeTable(), 'Generated from `src/messages`.', '');
   return parts.join('\n');
 }
 

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { generatedPages } from '../../packaging/manual/generated.ts';
 import { projectRoot } from '../support/project-root.ts';
 import { isVitestFile } from './vitest-files.ts';
 
@@ -15,8 +16,9 @@ const stamp = join(projectRoot, 'dist/.inputs');
 export function ensureBuild(): boolean {
   const inputs = digestOfInputs();
   // An interrupted `npm pack` leaves dist without its programs.
-  const hasPrograms = existsSync(join(projectRoot, 'dist/bin/pairbeat.js'));
-  if (hasPrograms && existsSync(stamp) && readFileSync(stamp, 'utf8') === inputs) return true;
+  const outputs = ['dist/bin/pairbeat.js', ...Object.keys(generatedPages)];
+  const hasOutputs = outputs.every((file) => existsSync(join(projectRoot, file)));
+  if (hasOutputs && existsSync(stamp) && readFileSync(stamp, 'utf8') === inputs) return true;
   console.error('Building (npm run build).');
   rmSync(stamp, { force: true });
   const { status } = spawnSync('npm', ['run', '--silent', 'build'], { cwd: projectRoot, stdio: ['ignore', 2, 2] });
@@ -34,7 +36,7 @@ function digestOfInputs(): string {
     readdirSync(join(projectRoot, folder), { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file));
   // The build holds V8 code caches, which fit one version of Node.js.
   const hash = createHash('sha256').update(process.version);
-  for (const file of [...inputFiles, ...inputFolders.flatMap(below)]) {
+  for (const file of [...inputFiles, ...inputFolders.flatMap(below)].filter((file) => !(file in generatedPages))) {
     const status = lstatSync(join(projectRoot, file));
     if (!status.isDirectory() && !isVitestFile(file)) hash.update(`${file} ${status.ctimeMs}\n`);
   }

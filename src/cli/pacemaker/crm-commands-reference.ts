@@ -1,7 +1,4 @@
-/**
- * Generates docs/reference/crm-commands.md from the option tables of the Pacemaker-compatible commands. A test keeps
- * the page equal to this output.
- */
+/** Generates docs/reference/crm-commands.md from the option tables of the Pacemaker-compatible commands. */
 
 import type { OptionDefinition } from '../common/options.ts';
 import { commonOptions } from '../common/pacemaker/command.ts';

@@ -216,7 +216,7 @@ async function directives(checkout: Checkout): Promise<Fact[]> {
     );
 }
 
-/** These two pages are generated from the tables, and other tests keep them current. */
+/** The build generates these two pages from the tables. */
 function referencePages({ root }: Checkout): Fact[] {
   const page = (name: string): string => {
     const file = join(root, 'docs/reference', name);

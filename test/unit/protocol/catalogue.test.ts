@@ -195,17 +195,23 @@ group('the catalogue', () => {
     expect(broken).toEqual(['agent-not-executable', 'agent-file-unsafe']);
   });
 
-  it('matches docs/reference/problems.md', () => {
-    expectGolden(join(root, 'docs/reference/problems.md'), problemsReference());
+  it('has a row in the message reference for every code', () => {
+    const rows = problemsReference().match(/(?<=^\| `)[^`]+(?=` \| \S)/gm);
+    expect(rows?.sort()).toEqual(Object.values(catalogue).flatMap(Object.keys).sort());
   });
 
-  it('matches the table in docs/reference/exit-codes.md', () => {
+  it('matches the table in docs/reference/exit-codes.md, which leaves the problems to the message reference', () => {
+    expect(problemsReference()).toMatch(/^\| 105 \| no such object \| .*`explain-nothing`/m);
     const path = join(root, 'docs/reference/exit-codes.md');
-    const [table, page] = [/^\| code \| meaning \| problems \|(\n\|.*)*/m, readFileSync(path, 'utf8')];
+    const [table, page] = [/^\| code \| meaning \|(\n\|.*)*/m, readFileSync(path, 'utf8')];
     expect(page).toMatch(table);
     expectGolden(
       path,
-      page.replace(table, () => exitCodeTable().trimEnd()),
+      page.replace(table, () =>
+        exitCodeTable()
+          .replace(/[^|\n]*\|$/gm, '')
+          .trimEnd(),
+      ),
     );
   });
 });

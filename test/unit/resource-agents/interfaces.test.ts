@@ -11,7 +11,6 @@ import { groupKey } from '../../../src/core/base/types.ts';
 import { builtInAgentTypes as typesOfHaresources } from '../../../src/core/config/parse/resource.ts';
 import { runAsExecutable } from '../../../src/io/agents/built-in/executable.ts';
 import { createBuiltInRunner } from '../../../src/io/agents/built-in/runner.ts';
-import { expectGolden } from '../../support/golden.ts';
 import { type FakeNetwork, fakeNetwork } from './fake-network.ts';
 
 type Action = 'start' | 'stop' | 'status';
@@ -161,8 +160,13 @@ it.each(builtInAgentTypes)(
   },
 );
 
-it('has a reference page that matches the descriptions', () => {
-  expectGolden('docs/reference/agents.md', agentReference());
+it.each(builtInAgentTypes)('has every parameter of %s in the reference page', (type) => {
+  const { name, parameters } = builtInAgent(type)!.description;
+  const section = agentReference()
+    .split(/^## /m)
+    .find((text) => text.startsWith(`${name}\n`));
+  expect(section).toBeDefined();
+  for (const parameter of parameters) expect(section).toContain(`\`${parameter.name}\``);
 });
 
 it('serves exactly the types that the haresources parser treats as built in', () => {

@@ -5,16 +5,23 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { generatedPages } from '../../../packaging/manual/generated.ts';
 import { sourceFiles } from './imports.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+/** The pages that the build would write now. Their files may be missing or outdated. */
+const generated = new Map<string, string>();
+for (const [page, generate] of Object.entries(generatedPages)) generated.set(page, await generate());
+const read = (file: string): string => generated.get(file) ?? readFileSync(join(root, file), 'utf8');
+const exists = (file: string): boolean => generated.has(file) || existsSync(join(root, file));
 
 const pages = [
   ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md'],
   ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
-    .map((name) => `docs/${name}`),
+    .map((name) => `docs/${name}`)
+    .filter((page) => !generated.has(page)),
+  ...generated.keys(),
 ];
 const sources = [
   ...sourceFiles(root, ['src', 'resource-agents', 'test']),
@@ -34,6 +41,10 @@ describe('pages', () => {
   it('are found and contain links', () => {
     expect(pages).toContain('docs/reference/problems.md');
     expect(pages.flatMap((page) => relativeLinks(read(page))).length).toBeGreaterThan(5);
+  });
+
+  it('are ignored by git exactly if the build writes them', () => {
+    expect(read('.gitignore').match(/(?<=^\/)docs\/.*/gm)).toEqual([...generated.keys()]);
   });
 
   it('link to files and headings that exist', () => {
@@ -71,7 +82,7 @@ describe('sources', () => {
   it('name pages of docs that exist', () => {
     const missing = sources.flatMap((file) =>
       namedPages(read(file))
-        .filter((page) => !existsSync(join(root, page)))
+        .filter((page) => !exists(page))
         .map((page) => `${file}: ${page}`),
     );
     expect(missing).toEqual([]);
@@ -91,7 +102,7 @@ function brokenLinks(page: string, text: string): string[] {
 function leadsSomewhere(page: string, text: string, link: string): boolean {
   const [path = '', heading] = decodeURI(link).split('#', 2);
   const target = path === '' ? page : normalize(join(dirname(page), path));
-  if (path !== '' && !existsSync(join(root, target))) return false;
+  if (path !== '' && !exists(target)) return false;
   if (heading === undefined || !target.endsWith('.md')) return true;
   return anchors(path === '' ? text : read(target)).includes(heading);
 }

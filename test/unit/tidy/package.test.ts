@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { generatedPages } from '../../../packaging/manual/generated.ts';
 import { benchmarks } from '../../benchmarks.ts';
 import { builtCommand } from '../../runner/build.ts';
 import { tools } from '../../runner/tool.ts';
@@ -30,6 +31,11 @@ describe('the published package', () => {
     expect(needed.filter((path) => !paths.includes(path))).toEqual([]);
     for (const directory of ['ansible/', 'firewall/', 'ha.d/', 'systemd/', 'docs/'])
       expect(paths.some((path) => path.startsWith(directory))).toBe(true);
+  });
+
+  it('contains the pages that the build writes, although git ignores them', () => {
+    const missing = Object.keys(generatedPages).filter((page) => !paths.includes(page));
+    expect(missing, 'the build or "npm run manual" writes them').toEqual([]);
   });
 
   it('bundles its libraries, so that installing needs no registry, compiler or install script', () => {

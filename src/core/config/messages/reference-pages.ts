@@ -1,6 +1,6 @@
 /**
  * Generates three pages of docs/reference: ha.cf.md and pairbeat.conf.md from the directive table, and findings.md from
- * the table of findings. A test keeps the pages up to date.
+ * the table of findings.
  */
 import type { Directive } from '../directives.ts';
 import { directives } from '../directives.ts';

@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
   canonicalName,
@@ -10,7 +9,6 @@ import {
   optionValue,
 } from '../../../../src/core/cib/options.ts';
 import { clusterOptionsReference } from '../../../../src/protocol/option-reference.ts';
-import { expectGolden } from '../../../support/golden.ts';
 
 const everyOption = Object.values(optionsByScope).flat();
 
@@ -88,7 +86,9 @@ describe('the table', () => {
     }
   });
 
-  it('matches docs/reference/cluster-options.md', () => {
-    expectGolden(join(import.meta.dirname, '../../../../docs/reference/cluster-options.md'), clusterOptionsReference());
+  it('is complete in the reference page', () => {
+    const page = clusterOptionsReference();
+    const names = everyOption.map(({ name }) => name);
+    expect(names.filter((name) => !page.includes(`\n### ${name}:`) && !page.includes(`\`${name}\``))).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
 import { parametersSchema } from '../../../../src/core/config/directives/json-schema.ts';
 import { directives, isScalar } from '../../../../src/core/config/directives.ts';
-import { differencesReference } from '../../../../src/core/config/messages/differences-page.ts';
+import { differencesReference, differingCodes } from '../../../../src/core/config/messages/differences-page.ts';
 import { effectiveValuesText } from '../../../../src/core/config/messages/effective-values.ts';
 import { findingCodes, findingText } from '../../../../src/core/config/messages/finding-texts.ts';
 import {
@@ -69,11 +69,15 @@ describe('the texts generated from the tables', () => {
     }
   });
 
-  test('match the reference pages', () => {
-    expectGolden('docs/reference/ha.cf.md', haCfReference());
-    expectGolden('docs/reference/pairbeat.conf.md', pairbeatConfReference());
-    expectGolden('docs/reference/findings.md', findingsReference());
-    expectGolden('docs/reference/differences.md', differencesReference());
+  test('are all in the reference pages', () => {
+    const findings = findingsReference();
+    expect(findingCodes.filter((code) => !findings.includes(`| \`${code}\``))).toEqual([]);
+    const differences = differencesReference();
+    expect(differingCodes().filter((code) => !differences.includes(`\`${code}\``))).toEqual([]);
+    const pages = { 'ha.cf': haCfReference(), 'pairbeat.conf': pairbeatConfReference() };
+    const isListed = ({ file, name }: (typeof directives)[number]): boolean =>
+      new RegExp(`(^### |\`)${name}\\b`, 'm').test(pages[file]);
+    expect(directives.filter((directive) => !isListed(directive)).map(({ name }) => name)).toEqual([]);
   });
 
   test('heartbeat -v', () => {

@@ -3,8 +3,8 @@
  */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { crmCommands } from '../../../../../src/cli/pacemaker/all-crm-commands.ts';
 import { crmCommandsReference } from '../../../../../src/cli/pacemaker/crm-commands-reference.ts';
-import { expectGolden } from '../../../../support/golden.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { answerOf, recordedIn } from './answers.ts';
 
@@ -19,6 +19,10 @@ describe.each(['attributes', 'resources', 'cibadmin', 'status', 'others'])('%s',
   });
 });
 
-it('are all in docs/reference/crm-commands.md', () => {
-  expectGolden(join(import.meta.dirname, '../../../../../docs/reference/crm-commands.md'), crmCommandsReference());
+it.each(Object.entries(crmCommands))('%s has its options in the reference page', (name, { optionTable }) => {
+  const section = crmCommandsReference()
+    .split(/^## /m)
+    .find((text) => text.startsWith(`${name}\n`));
+  expect(section).toBeDefined();
+  for (const { long } of optionTable) expect(section).toContain(`--${long}`);
 });
