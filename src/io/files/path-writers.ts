@@ -5,6 +5,7 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readlinkSync, type Stats } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { libc } from '../system/libc.ts';
+import { O_PATH } from './plain-file.ts';
 
 export type Permissions = Pick<Stats, 'uid' | 'gid' | 'mode'>;
 
@@ -24,8 +25,7 @@ export type OpenedPath = Readonly<PathFacts> &
 
 /** The kernel's own limit for the links in one path. */
 const linksMax = 40;
-/** O_PATH opens a link, a FIFO or a device without using it. */
-const entryFlags = 0o10000000 | constants.O_NOFOLLOW;
+const entryFlags = O_PATH | constants.O_NOFOLLOW;
 const sticky = 0o1000;
 
 export const descriptorPath = (descriptor: number): string => `/proc/self/fd/${descriptor}`;

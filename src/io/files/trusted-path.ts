@@ -8,6 +8,7 @@
  */
 import { closeSync, constants, fstatSync, lstatSync, mkdirSync, openSync, readlinkSync, type Stats } from 'node:fs';
 import { resolve } from 'node:path';
+import { O_PATH } from './plain-file.ts';
 
 export interface TrustedPath {
   /** A path to the file through its open directory. It is valid only during the call of `use`. */
@@ -18,9 +19,8 @@ export interface TrustedPath {
 
 /** The kernel's own limit for the links in one path. */
 const linksMax = 40;
-/** O_PATH, which Node.js does not export. It opens a directory without the right to list it. */
-const pathOnly = 0o10000000;
-const directoryFlags = pathOnly | constants.O_DIRECTORY | constants.O_NOFOLLOW;
+/** O_PATH opens a directory without the right to list it. */
+const directoryFlags = O_PATH | constants.O_DIRECTORY | constants.O_NOFOLLOW;
 /** The kernel's links to open files have no target that could be walked, and no user can change them. */
 const kernelPath = /^\/(?:proc\/|dev\/(?:stdout|stderr|fd\/\d+)$)/;
 

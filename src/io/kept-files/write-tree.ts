@@ -5,12 +5,12 @@
 import * as fs from 'node:fs';
 import type { Access, Change, DatedEntry, Entry } from '../../core/kept-files/entries.ts';
 import { descriptorPath } from '../files/path-writers.ts';
+import { O_PATH } from '../files/plain-file.ts';
 import { Owners } from './owners.ts';
 import type { Contents } from './read-tree.ts';
 import { codeOf, inFolder, Obstacle, partsOf, placeIn, shownName, temporaryName, withOpen } from './walk.ts';
 
 const { O_CREAT, O_DIRECTORY, O_EXCL, O_WRONLY } = fs.constants;
-const O_PATH = 0o10000000;
 
 function unless(codes: readonly string[], action: () => void): void {
   try {
