@@ -7,6 +7,7 @@ import { makeDirectoryDurably, removeEmptyDirectoryDurably, renameDurably } from
 import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { namesIn, orElse, textAt } from '../../../io/health/kernel-files.ts';
 import { mountOf, parseMounts } from '../../../io/health/volumes.ts';
+import { isSandboxed } from '../../../io/process/sandboxed.ts';
 import { runEach, runProgram } from '../init/systemd.ts';
 
 export interface Content {
@@ -85,7 +86,7 @@ export function processesUsing(directory: string): string[] {
     const hasFile = [...open, ...textAt(`/proc/${pid}/maps`).split(/\s/)].some((path) =>
       path.startsWith(`${directory}/`),
     );
-    if (!hasFile && mount === undefined) return [];
+    if ((!hasFile && mount === undefined) || isSandboxed(pid)) return [];
     return `${textAt(`/proc/${pid}/comm`).trim()} (pid ${pid}${hasFile ? '' : `, by its mount at ${mount}`})`;
   });
 }

@@ -2,6 +2,7 @@
  * Translates what keepalived tracks (scripts, processes and interfaces) and its notify scripts into the parts of the
  * `check` and `notify` lines of pairbeat.conf.
  */
+import { sandboxScope } from '../../base/sandbox-scope.ts';
 import { notifyTimeoutMaxMs } from '../../config/runtime/checks.ts';
 import { type Context, commandOf, isUserName, printCommand, userOf, verifyProgram } from './commands.ts';
 import type { Place } from './report.ts';
@@ -167,9 +168,9 @@ function processCheck(base: Check, definition: Statement, context: TrackerContex
       : ['-x', literal((words[0] ?? '').slice(0, 15))];
   const most = counts.get('quorum_max');
   const least = most === 0 ? 0 : counts.get('quorum')!;
-  const test = `n=$(pgrep -c "$@"); test $n -ge ${least}${most === undefined ? '' : ` -a $n -le ${most}`}`;
-  const command =
-    least === 1 && most === undefined ? ['/usr/bin/pgrep', ...match] : ['/bin/sh', '-c', test, 'sh', ...match];
+  const count = `pgrep "$@" | sed "s|.*|/proc/&/cgroup|" | xargs -r grep -sL ${sandboxScope} | wc -l`;
+  const test = `n=$(${count}); test $n -ge ${least}${most === undefined ? '' : ` -a $n -le ${most}`}`;
+  const command = ['/bin/sh', '-c', test, 'sh', ...match];
   return { ...check, command, options: ['interval=1s', 'timeout=5s', `rise=${runs.rise}`, `fall=${runs.fall}`] };
 }
 

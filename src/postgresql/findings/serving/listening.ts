@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import ipaddr from 'ipaddr.js';
+import { isSandboxed } from '../../../io/process/sandboxed.ts';
 
 const textOf = (path: string): Promise<string> => readFile(path, 'latin1').catch(() => '');
 
@@ -20,6 +21,7 @@ export const coversAny = (bound: readonly string[], addresses: readonly string[]
 /** Behind a connection pooler, the server rightly accepts only local clients. */
 export async function hasPooler(): Promise<boolean> {
   for (const pid of readdirSync('/proc').filter((name) => /^\d/.test(name)))
-    if (/^(pgbouncer|pgpool|pgcat|odyssey|pgagroal)\n/.test(await textOf(`/proc/${pid}/comm`))) return true;
+    if (/^(pgbouncer|pgpool|pgcat|odyssey|pgagroal)\n/.test(await textOf(`/proc/${pid}/comm`)) && !isSandboxed(pid))
+      return true;
   return false;
 }

@@ -205,7 +205,7 @@ describe('checks, notify scripts and mail', () => {
     const text = `${instance('track_interface { eth1 weight -5 }\ntrack_process { p }')}vrrp_track_process p {\nprocess web.d\ndelay 2\n}`;
     expect(checks(text)).toEqual([
       'check link-eth1 interface=eth1 weight=-5',
-      "check p interval=1s timeout=5s rise=3 fall=3 /usr/bin/pgrep -x 'web\\.d'",
+      expect.stringMatching(/^check p interval=1s timeout=5s rise=3 fall=3 \/bin\/sh -c '.*pgrep.*' sh -x 'web\\\.d'$/),
     ]);
   });
 
