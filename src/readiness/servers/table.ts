@@ -12,6 +12,8 @@ export interface Server {
   readonly test: readonly [string, ...string[]];
   /** The files or folders at which the configuration begins. */
   readonly files: readonly string[];
+  /** The environment of a server that expands `${NAME}` in its configuration. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** The user to which the server changes before it reads its configuration. */
   readonly reader?: string | undefined;
   /** It matches the output if the server would start despite the error. */
@@ -45,12 +47,13 @@ const nginx: Recipe = (program, args) => ({
   worker: /^[ \t]*user\s+([\w-]+)/m,
 });
 
-const apache: Recipe = (program, args, { APACHE_CONFDIR = '/etc/apache2' }) => ({
+const apache: Recipe = (program, args, { APACHE_CONFDIR = '/etc/apache2', ...environment }) => ({
   label: `${basename(program)} -t`,
   test: [program, ...args.filter((word) => word !== '-k' && word !== 'start'), '-t'],
   files: args.includes('-f')
     ? valuesOf(args, '-f')
     : [`${APACHE_CONFDIR}/apache2.conf`, `${APACHE_CONFDIR}/envvars`, '/etc/httpd/conf/httpd.conf'],
+  variables: { ...environment, APACHE_CONFDIR },
   reads: /^[ \t]*(?:DocumentRoot|AuthUserFile)\s+"?(\/[^\s"]+)/gim,
   worker: /^[ \t]*(?:User\s+|export APACHE_RUN_USER=)([\w-]+)/m,
 });

@@ -90,13 +90,18 @@ export async function readersOf(host: Host | undefined, paths: readonly string[]
     // The readiness checks remember the unit and its configuration for each object.
     const unit = await unitOf({ ...service }, host);
     const server = serverOf(unit);
-    const { files = [], text = '' } = server === undefined ? {} : configurationOf(unit, server);
+    const {
+      files = [],
+      modules = [],
+      text = '',
+      isWhole = true,
+    } = server === undefined ? {} : configurationOf(unit, server);
     const parts = { ...host, words: new Map(), earlier: {}, cache: {} };
     const walk = itemsOf({ ...host, services: [service] }, service, parts);
     const compared = walk === undefined ? [] : [...walk.items.keys(), ...walk.unread];
-    const named = [...new Set([...files, ...pathsIn(text), ...compared])];
+    const named = [...new Set([...files, ...modules, ...pathsIn(text), ...compared])];
     const used = [...named, ...named.filter(existsSync).map((file) => realpathSync.native(file))];
-    const own = paths.filter((path) => used.some((file) => isWithin(path, file)));
+    const own = paths.filter((path) => !isWhole || used.some((file) => isWithin(path, file)));
     if (own.length > 0) readers.push({ unit, server, host, paths: own });
   }
   return readers;

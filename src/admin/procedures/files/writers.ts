@@ -11,7 +11,6 @@ import { locate } from '../../../readiness/units/programs.ts';
 import type { Reader } from './services.ts';
 
 const everyUser = 'ALL';
-const loadedCode = /\b(?:load_module|LoadModule[ \t]+\w+|LoadFile|lua-load)[ \t]+["']?(\/[^\s"';]+)/gi;
 
 /** Names the writer as sudoers does. The users of an access control list are not read, and so count as all. */
 function nameOf({ uid, gid, mode }: Permissions): string {
@@ -36,8 +35,7 @@ function loadedByRoot({ unit, server, paths }: Reader): string[] {
     .map((file) => resolve(workingDirectory, file));
   const own = programs.length > 0 ? [...programs, ...environmentFilesOf(properties).map(({ path }) => path)] : [];
   if (!isRoot || server?.reader !== undefined) return own;
-  const { files = [], text = '', isWhole = false } = server === undefined ? {} : configurationOf(unit, server);
-  const modules = [...text.matchAll(loadedCode)].map(([, file = '']) => file);
+  const { files = [], modules = [], isWhole = false } = server === undefined ? {} : configurationOf(unit, server);
   // Unless the whole configuration is known, the unit may load any of the copied files.
   return [...files, ...modules, ...own, ...(isWhole ? [] : paths.flatMap(entriesIn))];
 }

@@ -95,6 +95,51 @@ describe('a configuration that root loads and another user can write', () => {
     expect([await hosts.sync(), systemd.reloads]).toEqual([[], 2]);
   });
 
+  describe('in Apache, behind a variable', () => {
+    function defineApache(configuration: string, envvars = ''): void {
+      put(`${hosts.top}/apache2.conf`, `Include ${hosts.site}/rules.conf\n${configuration.replaceAll('@', '$')}`);
+      put(`${hosts.top}/envvars`, envvars);
+      defineUnit(`ExecStart=${hosts.top}/apachectl start`, `Environment=APACHE_CONFDIR=${hosts.top} TOP=${hosts.top}`);
+    }
+
+    it.each([
+      ['of the unit', 'Include @{TOP}/more/a.conf', ''],
+      ['of envvars', 'IncludeOptional "@{MORE}/*.conf"', 'SUFFIX=\nexport MORE="$TOP/more"$SUFFIX # a comment'],
+      ['of Define', 'Define MORE "@{TOP}/more"\nInclude @{MORE}/a.conf', ''],
+      ['with two definitions', 'Define NAME a\nDefine NAME b\nInclude more/@{NAME}.conf', ''],
+      ['that an included file defines', 'Include @{TOP}/names.conf\nInclude @{NAME}', ''],
+      ['in the path of a module', 'LoadModule a_module @{TOP}/more/a.conf', ''],
+    ])('%s', async (_, configuration, envvars) => {
+      defineApache(configuration, envvars);
+      put(`${hosts.top}/names.conf`, 'Define NAME more/a.conf');
+      const file = put(`${hosts.top}/more/a.conf`, '', 0o666);
+      expect(await hosts.runs.run(addFiles, hosts.request())).toMatchObject({
+        problem: { code: refused, fields: { file } },
+      });
+      fs.chmodSync(file, 0o644);
+      give('node1', 'site/pages');
+      expect(await hosts.add()).toBe('done');
+    });
+
+    it.each([
+      ['that nothing defines', 'Include @{MORE}/a.conf', ''],
+      ['that a command sets', 'Include @{MORE}/a.conf', 'export MORE=`cat /etc/more`'],
+      ['that refers to itself', 'Include @{MORE}/a.conf', 'export MORE=$MORE/a'],
+      ['of a module that nothing defines', 'LoadFile @{MORE}/a.so', ''],
+    ])('%s, so that it may be any copied file', async (_, configuration, envvars) => {
+      defineApache(configuration, envvars);
+      give('node1', 'site/pages/index.html');
+      expect(await hosts.add()).toBe(refused);
+    });
+
+    it('that nothing defines, if no other line names the copied path', async () => {
+      defineApache('');
+      put(`${hosts.top}/apache2.conf`, 'Include @{MORE}/a.conf'.replace('@', '$'));
+      give('node1', 'site/pages/index.html');
+      expect(await hosts.add()).toBe(refused);
+    });
+  });
+
   it('is not a folder of pages, or the configuration of a unit that runs as that user', async () => {
     give('node1', 'site/pages');
     expect(await hosts.add()).toBe('done');
