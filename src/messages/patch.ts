@@ -40,7 +40,7 @@ export const patchMessages = {
     advice: 'Repair {node} or reinstall the earlier packages there, and repeat "pairbeat patch".',
   },
   'patch-rehearsal-failed': {
-    what: 'After the patch, a service[, {resource},] would not work on {node}, so nothing was moved there.',
+    what: 'After the patch, the rehearsal[ of {resource}] has failed on {node}, so nothing was moved there.',
     meaning: '{reason}[. The error was "{output}"].',
     advice:
       'Repair {node} or reinstall the earlier packages there, and repeat "pairbeat patch". If the difference is intended, repeat it with --no-rehearsal.',

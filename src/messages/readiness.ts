@@ -31,6 +31,9 @@ export const readinessMessages = {
     meaning: 'A rehearsal gives way to every real change. It has changed nothing on either host.',
     advice: 'Repeat the command when "pairbeat status" shows both nodes online and no change under way.',
   },
+  'rehearsal-not-planned': {
+    what: '--no-rehearsal skips no rehearsal, because this pair does not rehearse by itself.',
+  },
   'rehearsal-needs-systemd': {
     what: '{node} does not run systemd, and a rehearsal starts only systemd units.',
     advice: 'Test a real takeover with "pairbeat drill".',

@@ -4,7 +4,8 @@
 export const clientTestsFolder: string = 'rehearsal.d';
 
 export interface RehearsalFinding {
-  readonly kind: 'start' | 'request' | 'port' | 'test' | 'files';
+  /** A `refusal` is a client test that a host cannot run. */
+  readonly kind: 'start' | 'request' | 'port' | 'test' | 'refusal' | 'files';
   readonly level: 'blocker' | 'warning';
   readonly text: string;
   /** The service's own error. It may quote private files. */
@@ -12,6 +13,13 @@ export interface RehearsalFinding {
   /** What an administrator can accept, by name, each with a text that changes when the item does. */
   readonly items: Readonly<Record<string, string>>;
 }
+
+/** `accepted` has the state in which each item was accepted. */
+export const isAccepted = (
+  { items }: RehearsalFinding,
+  accepted: Readonly<Record<string, string>>,
+  isAlwaysAccepted: ((item: string) => boolean) | undefined,
+): boolean => Object.entries(items).every(([item, state]) => accepted[item] === state || isAlwaysAccepted?.(item));
 
 /** It has passed if it has neither a finding nor a reason. */
 export interface RehearsedResource {
@@ -35,7 +43,7 @@ export interface RehearsalStatus {
   readonly isChosen: boolean;
   /** The start of the last rehearsal, in milliseconds since 1970. */
   readonly lastMs?: number;
-  /** By node, the start of the last rehearsal in which every resource has passed there. */
+  /** By node, the start of the last rehearsal in which every resource has passed there, and the other checks too. */
   readonly passedMs: Readonly<Record<string, number>>;
 }
 

@@ -5,7 +5,7 @@ import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { isLocked } from '../../io/files/command-lock.ts';
 import { deciderOf } from '../../io/kept-files/records.ts';
 import { type Acceptance, isNamedBy, type ReadinessFinding } from '../../protocol/readiness.ts';
-import { clientTestsFolder, type RehearsedResource } from '../../protocol/rehearsal.ts';
+import { clientTestsFolder, isAccepted, type RehearsedResource } from '../../protocol/rehearsal.ts';
 import type { Check, CheckContext, Host } from '../check.ts';
 import { publicNames } from '../compare/differences.ts';
 import { entriesOf, listOf } from '../units/unit-files.ts';
@@ -104,14 +104,12 @@ export const rehearsalCheck = (acceptance: Acceptance | undefined): Check => ({
     if (setting !== stored) writeRehearsal(stateDir, 'setting', setting);
     const result = readRehearsal(stateDir, 'result');
     const accepted = acceptedAfter(acceptance, stateDir, result);
-    const isOpen = ([item, state]: [string, string]): boolean =>
-      accepted[item] !== state && !context.isAlwaysAccepted?.(item);
     const ids = [undefined, ...[...context.resources, ...context.services].map(({ id }) => id)];
     const resources = result.resources
       .filter(({ resource }) => ids.includes(resource))
       .map((one) => ({
         ...one,
-        findings: one.findings.filter(({ items }) => Object.entries(items).some(isOpen)),
+        findings: one.findings.filter((finding) => !isAccepted(finding, accepted, context.isAlwaysAccepted)),
       }));
     const nowMs = Date.now();
     const [lastMs = 0] = result.startedMs;
@@ -120,7 +118,7 @@ export const rehearsalCheck = (acceptance: Acceptance | undefined): Check => ({
     const isNew = context.services.some(
       (one) => (one.isActive || one.isActiveAtPeer) && !result.covered.includes(one.id),
     );
-    const isOutdated = changedMs > lastMs || isNew || ageMs > 24 * hourMs;
+    const isOutdated = result.isOutdated === true || changedMs > lastMs || isNew || ageMs > 24 * hourMs;
     const hasFindings = resources.some(({ findings }) => findings.length > 0);
     const isWanted = isOutdated || ageMs > (hasFindings ? repeatMs : Number.POSITIVE_INFINITY);
     const isBurst = nowMs - (result.startedMs[burstMax - 1] ?? 0) < burstMax * hourMs;

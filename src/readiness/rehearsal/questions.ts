@@ -69,8 +69,11 @@ export async function runTest({ file, refusal }: ClientTest, { addresses, units 
   if (refusal !== undefined) return refused(refusal);
   const env = { PAIRBEAT_ADDRESS: addresses[0] ?? '127.0.0.1', PAIRBEAT_ADDRESSES: addresses.join(' ') };
   const end = await runProgram(file, [], { env, timeout: testTimeoutMs });
-  if (end.kind === 'failed' && !end.reason.startsWith('SIG')) return refused(explainShebangFault(file) ?? end.reason);
   const isGood = end.kind === 'exited' && end.exitCode === 0;
+  // If `env` lacks the interpreter, the test only seems to have run.
+  const fault = isGood ? undefined : explainShebangFault(file);
+  if (fault !== undefined) return refused(fault);
+  if (end.kind === 'failed' && !end.reason.startsWith('SIG')) return refused(end.reason);
   const output =
     end.kind === 'exited'
       ? (summarizeOutput(end.output, end.errorOutput) ?? `exit code ${end.exitCode}`)

@@ -17,6 +17,8 @@ export interface Records {
     readonly passedMs: RehearsalStatus['passedMs'];
     /** A change of one of these paths outdates the result. */
     readonly watched: readonly string[];
+    /** A command has changed a host, so that the findings block no move, and the next rehearsal is due. */
+    readonly isOutdated?: true;
   };
   /** The state in which each item was accepted. */
   readonly accepted: Readonly<Record<string, string>>;

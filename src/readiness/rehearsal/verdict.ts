@@ -16,8 +16,6 @@ export interface Comparison {
   readonly known: readonly string[];
 }
 
-type Deviation = Observation & Pick<RehearsalFinding, 'kind'>;
-
 const namesMax = 50;
 const outputOf = ({ output }: Observation): Pick<RehearsalFinding, 'output'> =>
   output ? { output: publicText(output, 400) } : {};
@@ -25,8 +23,8 @@ const counterpart = ({ observations }: Performance, one: Observation): Observati
   observations.find(({ resource, subject }) => resource === one.resource && subject === one.subject);
 
 /** Returns the passive host's observations that are worse than the control's, or else different. */
-function deviations({ control, passive }: Comparison): Deviation[] {
-  const found = passive.observations.filter((one): one is Deviation => {
+function deviations({ control, passive }: Comparison): Observation[] {
+  const found = passive.observations.filter((one) => {
     const expected = counterpart(control, one);
     return one.kind !== 'refusal' && expected?.isGood === true && expected.result !== one.result;
   });
@@ -59,18 +57,28 @@ function fileFinding(files: readonly FileDifference[], [active, passive]: Compar
   return parts.length === 0 ? [] : [{ kind: 'files', level: 'warning', text: parts.join('; '), items }];
 }
 
+/** A client test that cannot run is a finding even without a difference, because it would never test anything. */
+function refusalFinding(resource: string | undefined, { control, passive, nodes }: Comparison): RehearsalFinding[] {
+  const refused = [...control.observations, ...passive.observations].find(
+    (one) => one.resource === resource && one.kind === 'refusal',
+  );
+  if (refused === undefined) return [];
+  const hosts = nodes.filter((_, at) => counterpart(at === 0 ? control : passive, refused)?.kind === 'refusal');
+  const text = `In a rehearsal, ${hosts.join(' and ')} cannot run ${refused.subject}`;
+  return [
+    { kind: 'refusal', level: 'warning', text, items: { [refused.subject]: refused.result }, ...outputOf(refused) },
+  ];
+}
+
 function reasonNotJudged(
   resource: string | undefined,
   comparison: Comparison,
 ): Pick<RehearsedResource, 'reason' | 'output'> {
   const { control, passive, doubts, nodes } = comparison;
-  const own = ({ observations }: Performance): Observation[] => observations.filter((one) => one.resource === resource);
+  const own = ({ observations }: Performance): Observation[] =>
+    observations.filter((one) => one.resource === resource && one.kind !== 'refusal');
   const doubt = doubts[resource ?? ''];
   if (doubt !== undefined) return { reason: doubt };
-  for (const [at, performance] of [control, passive].entries()) {
-    const refused = own(performance).find(({ kind }) => kind === 'refusal');
-    if (refused !== undefined) return { reason: `${nodes[at]} does not run ${refused.subject}`, ...outputOf(refused) };
-  }
   const failed = own(control).find(({ isGood }) => !isGood);
   if (failed !== undefined) {
     const cause = control.lacksMemory
@@ -107,6 +115,7 @@ export function judge(comparison: Comparison): RehearsedResource[] {
         return { kind: one.kind, level, text, items: { [one.subject]: one.result }, ...outputOf(one) };
       });
     findings.push(
+      ...refusalFinding(resource, comparison),
       ...fileFinding(
         files.filter((one) => one.resource === resource),
         nodes,

@@ -11,6 +11,7 @@ import { initialSetting } from '../../../src/daemon/units/guard-request.ts';
 import { createDurableFiles } from '../../../src/io/files/durable-file.ts';
 import { readJournal, readSets, readState } from '../../../src/io/kept-files/records.ts';
 import { readRecord } from '../../../src/readiness/compare/record.ts';
+import { readRehearsal } from '../../../src/readiness/rehearsal/record.ts';
 
 const everyFolder = (folder: string) => ({ haDir: folder, stateDir: folder, runDir: folder });
 
@@ -64,9 +65,17 @@ const readers: Readonly<Record<string, (folder: string) => unknown>> = {
   'files/undo.json': (stateDir) => readJournal({ stateDir }),
 };
 
+const rehearsalReaders: typeof readers = {
+  'rehearsal-setting.json': (stateDir) => readRehearsal(stateDir, 'setting'),
+  'rehearsal-result.json': (stateDir) => readRehearsal(stateDir, 'result'),
+  'rehearsal-accepted.json': (stateDir) => readRehearsal(stateDir, 'accepted'),
+};
+
 export const recordNames: readonly string[] = Object.keys(readers);
+/** Release 1.2.0 does not have these. */
+export const rehearsalRecordNames: readonly string[] = Object.keys(rehearsalReaders);
 
 export async function expectOpensWhole(folder: string, name: string): Promise<void> {
   const written = JSON.parse(readFileSync(join(folder, name), 'utf8').replace(/^pairbeat-file .*\n/, ''));
-  expect(await readers[name]!(folder)).toEqual(written);
+  expect(await (readers[name] ?? rehearsalReaders[name]!)(folder)).toEqual(written);
 }

@@ -9,7 +9,6 @@ import { makeDirectoryDurably, replaceDurably } from '../../../durable/files.ts'
 import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { commandDirectories } from '../../../io/process/command-forms.ts';
 import { judgeProgram } from '../../../io/process/program-trust.ts';
-import { readRehearsal, writeRehearsal } from '../../../readiness/rehearsal/record.ts';
 import { daemonUnit, readUnit, runProgram } from '../init/systemd.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 
@@ -39,8 +38,6 @@ export interface CommandSteps {
   readonly start: NodeStep<Launch & { readonly isRepeated: boolean }, unknown>;
   readonly follow: NodeStep<{ readonly id: string; readonly offset: number }, Progress>;
   readonly removeUnit: NodeStep;
-  /** Keeps the last rehearsal's findings from blocking a move, and makes the next rehearsal due. */
-  readonly outdateRehearsal: NodeStep;
 }
 
 const unit = 'pairbeat-patch.service';
@@ -186,9 +183,5 @@ export const commandSteps: StepTable<CommandSteps> = {
     start: (launch) => start(context, launch),
     follow: ({ id, offset }) => follow(context, id, offset),
     removeUnit,
-    async outdateRehearsal() {
-      const result = readRehearsal(context.stateDir, 'result');
-      return success(writeRehearsal(context.stateDir, 'result', { ...result, covered: [] }));
-    },
   }),
 };

@@ -89,7 +89,7 @@ export function planOf(request: PatchRequest, cluster: ClusterModel, [here, ther
   });
 }
 
-export async function makePlan(request: PatchRequest, { pair }: TaskContext): Promise<Result<PatchPlan>> {
+export async function makePlan(request: PatchRequest, { pair, warn }: TaskContext): Promise<Result<PatchPlan>> {
   const { command, reboots } = request;
   const status = await pair.status();
   if (!status.ok) return status;
@@ -106,7 +106,9 @@ export async function makePlan(request: PatchRequest, { pair }: TaskContext): Pr
     if (!found.ok) return found;
     folders.push(...found.value);
   }
-  const rehearses = status.value.rehearsal?.isOn === true && !request.skipsRehearsal && ordered.value.services !== '';
+  const isAutomatic = status.value.rehearsal?.isOn === true;
+  if (request.skipsRehearsal && !isAutomatic) warn({ code: 'rehearsal-not-planned', fields: {} });
+  const rehearses = isAutomatic && !request.skipsRehearsal && ordered.value.services !== '';
   const plan = { ...ordered.value, ...(folders.length > 0 && { folders }), ...(rehearses && { rehearses }) };
   const checked = await onBoth(pair, commandSteps, (host) => host.check({ command, reboots }));
   if (!checked.ok) return checked;

@@ -2,23 +2,22 @@
 import { failure, success } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { plainText } from '../../../messages/plain-text.ts';
-import type { RehearsalFinding, RehearsedResource } from '../../../protocol/rehearsal.ts';
+import { isAccepted, type RehearsalFinding, type RehearsedResource } from '../../../protocol/rehearsal.ts';
 import { readRecord } from '../../../readiness/compare/record.ts';
 import { readRehearsal } from '../../../readiness/rehearsal/record.ts';
+import { rehearsalSteps } from '../rehearsal/host-steps.ts';
 import { rehearse } from '../rehearsal/rehearse.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { TaskContext, TaskStep } from '../runner/task.ts';
-import { commandSteps } from './command-unit.ts';
 
 /** A failure is ignored, because a peer of an earlier release has neither this step nor a finding. */
 export const outdateRehearsal = ({ pair }: TaskContext): Promise<unknown> =>
-  onBoth(pair, commandSteps, (host) => host.outdateRehearsal({}));
+  onBoth(pair, rehearsalSteps, (host) => host.outdate({}));
 
 /** The hosts' files differ until both are patched. */
-function isFault({ kind, items }: RehearsalFinding, stateDir: string): boolean {
+function isFault(finding: RehearsalFinding, stateDir: string): boolean {
   const [accepted, { ignored }] = [readRehearsal(stateDir, 'accepted'), readRecord(stateDir)];
-  const isOpen = ([item, state]: [string, string]): boolean => accepted[item] !== state && !ignored.includes(item);
-  return kind !== 'files' && Object.entries(items).some(isOpen);
+  return finding.kind !== 'files' && !isAccepted(finding, accepted, (item) => ignored.includes(item));
 }
 
 function linesOf({ resource = 'the client tests', node, findings, reason }: RehearsedResource): string[] {

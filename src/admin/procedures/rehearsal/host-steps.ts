@@ -5,7 +5,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { localAddresses } from '../../../daemon/readiness/request.ts';
 import { lockDirectory } from '../../../io/files/directory-lock.ts';
 import type { ClusterModel } from '../../../protocol/cluster-model.ts';
-import { clientTestsFolder, outcomeOf, type RehearsedResource } from '../../../protocol/rehearsal.ts';
+import { clientTestsFolder, type RehearsedResource } from '../../../protocol/rehearsal.ts';
 import type { Host } from '../../../readiness/check.ts';
 import { hostWords } from '../../../readiness/compare/comparison.ts';
 import { burstMax } from '../../../readiness/rehearsal/check.ts';
@@ -28,8 +28,6 @@ export interface Part
 
 export interface Report {
   readonly resources: readonly RehearsedResource[];
-  /** The active hosts whose own sandbox has served. */
-  readonly soundControls: readonly string[];
   readonly covered: readonly string[];
   readonly watched: readonly string[];
   /** The hosts' clocks may differ. */
@@ -103,33 +101,29 @@ export function withFormerOutputs(resources: Report['resources'], former: Report
   return resources.map((one) => former.find((other) => shapeOf(other) === shapeOf(one)) ?? one);
 }
 
-function store(context: NodeContext, { resources, soundControls, covered, watched, ageMs }: Report): Result<void> {
-  const former = readRehearsal(context.stateDir, 'result');
+function updateResult({ stateDir }: NodeContext, next: (former: Records['result']) => Records['result']): Result<void> {
+  return success(writeRehearsal(stateDir, 'result', next(readRehearsal(stateDir, 'result'))));
+}
+
+function withReport(former: Records['result'], { ageMs, ...report }: Report): Records['result'] {
   const atMs = Date.now() - ageMs;
   const [lastMs = 0] = former.startedMs;
   // A rehearsal that began later may have ended first.
-  if (lastMs > atMs && lastMs <= Date.now()) return success(undefined);
-  const passed = [...resources.map(({ node }) => node), ...soundControls].filter((node) => {
-    const own = resources.filter((one) => one.node === node);
-    return own.length === 0 || outcomeOf(own) === 'passed';
-  });
-  const passedMs = { ...former.passedMs, ...Object.fromEntries(passed.map((node) => [node, atMs])) };
-  const startedMs = [atMs, ...former.startedMs].slice(0, burstMax);
-  return success(
-    writeRehearsal(context.stateDir, 'result', {
-      startedMs,
-      covered,
-      resources: withFormerOutputs(resources, former.resources),
-      passedMs,
-      watched,
-    }),
-  );
+  if (lastMs > atMs && lastMs <= Date.now()) return former;
+  return {
+    ...report,
+    startedMs: [atMs, ...former.startedMs].slice(0, burstMax),
+    resources: withFormerOutputs(report.resources, former.resources),
+    passedMs: former.passedMs,
+  };
 }
 
 export const rehearsalSteps: StepTable<{
   readonly plan: NodeStep<object, Plan>;
   readonly perform: NodeStep<Part, SandboxEnd<Performance>>;
   readonly store: NodeStep<Report>;
+  readonly storePasses: NodeStep<{ readonly nodes: readonly string[]; readonly ageMs: number }>;
+  readonly outdate: NodeStep;
   readonly readSetting: NodeStep<object, Records['setting']>;
   readonly writeSetting: NodeStep<Records['setting']>;
 }> = {
@@ -146,7 +140,12 @@ export const rehearsalSteps: StepTable<{
       return success(await planRehearsal(surveyed.value.host, inStartOrder(served, cib.value)));
     },
     perform: (part) => perform(context, part),
-    store: async (report) => store(context, report),
+    store: async (report) => updateResult(context, (former) => withReport(former, report)),
+    async storePasses({ nodes, ageMs }) {
+      const passes = Object.fromEntries(nodes.map((node) => [node, Date.now() - ageMs]));
+      return updateResult(context, (former) => ({ ...former, passedMs: { ...former.passedMs, ...passes } }));
+    },
+    outdate: async () => updateResult(context, (former) => ({ ...former, isOutdated: true })),
     readSetting: async () => success(readRehearsal(context.stateDir, 'setting')),
     writeSetting: async (setting) => success(writeRehearsal(context.stateDir, 'setting', setting)),
   }),

@@ -1,17 +1,22 @@
 /** Rehearses the takeover in each direction in which one could happen, and stores the result on both hosts. */
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { ReadinessFinding } from '../../../protocol/readiness.ts';
 import { outcomeOf, type RehearsedResource } from '../../../protocol/rehearsal.ts';
 import { comparisonOf } from '../../../readiness/rehearsal/compared-files.ts';
 import type { Performance } from '../../../readiness/rehearsal/script.ts';
 import { judge } from '../../../readiness/rehearsal/verdict.ts';
 import type { SandboxEnd } from '../../../readiness/sandbox/sandbox.ts';
+import { checkReadiness } from '../../readiness.ts';
 import { readModel, servedOnlyBy } from '../rolling/ready.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { type Both, onBoth, peerOf, type RunningPair, runningPair } from '../runner/running-pair.ts';
 import { checkOnline } from '../runner/wait.ts';
 import { isAtRest, type Report, rehearsalSteps } from './host-steps.ts';
 
-type Direction = Omit<Report, 'ageMs' | 'covered'>;
+interface Direction extends Pick<Report, 'resources' | 'watched'> {
+  /** The active host, if its own sandbox has served. */
+  readonly soundControls: readonly string[];
+}
 type Progress = (text: string) => void;
 
 const patienceMs = 5000;
@@ -82,11 +87,36 @@ async function rehearseFrom(pair: RunningPair, nodes: Both<string>, progress: Pr
   return success({ resources: [...resources, ...skipped], soundControls: isSound ? [active] : [], watched });
 }
 
+function hasPassed(node: string, directions: readonly Direction[]): boolean {
+  const own = directions.flatMap(({ resources }) => resources).filter((one) => one.node === node);
+  return own.length > 0 ? outcomeOf(own) === 'passed' : directions.some((one) => one.soundControls.includes(node));
+}
+
+const concernsTakeover = ({ level, differences }: ReadinessFinding): boolean =>
+  level === 'outage' || level === 'blocker' || differences !== undefined;
+
+/**
+ * A rehearsal leaves taken ports and the compared files to the other checks, so a pass needs their result too.
+ * The new result must be stored first, or the findings of the previous rehearsal would count.
+ */
+async function readyAmong(pair: RunningPair, nodes: readonly string[], progress: Progress): Promise<string[]> {
+  if (nodes.length === 0) return [];
+  const answer = await checkReadiness(pair.directories.runDir);
+  return nodes.filter((node) => {
+    const findings = answer.ok ? answer.value.nodes.find((one) => one.node === node)?.findings : undefined;
+    if (findings !== undefined && !findings.some(concernsTakeover)) return true;
+    const cause = `the readiness checks have ${findings === undefined ? 'no result' : 'a finding'} there`;
+    progress(`The status does not count this as a pass for ${node}, because ${cause}. Run "pairbeat readiness"`);
+    return false;
+  });
+}
+
 export async function rehearse(
   pair: RunningPair,
   progress: Progress = () => {},
 ): Promise<Result<readonly RehearsedResource[]>> {
   const beganMs = performance.now();
+  const ageMs = (): number => Math.ceil(performance.now() - beganMs);
   const online = await checkOnline(pair);
   const cluster = online.ok ? await readModel(pair) : online;
   if (!cluster.ok) return cluster;
@@ -99,22 +129,19 @@ export async function rehearse(
   }
   const report: Report = {
     resources: directions.flatMap(({ resources }) => resources),
-    soundControls: directions.flatMap(({ soundControls }) => soundControls),
     watched: [...new Set(directions.flatMap(({ watched }) => watched))].slice(0, watchedMax),
     covered: cluster.value.resources.filter(({ servingOn }) => servingOn.length > 0).map(({ id }) => id),
-    ageMs: Math.ceil(performance.now() - beganMs),
+    ageMs: ageMs(),
   };
   const stored = await onBoth(pair, rehearsalSteps, (steps) => steps.store(report));
-  return stored.ok ? success(report.resources) : stored;
-}
-
-/** A peer that is offline or runs an earlier release adopts the setting later. Returns whether it has it now. */
-export async function setAutomatic(pair: RunningPair, isOn: boolean): Promise<Result<boolean>> {
-  const [here, there] = [pair.on(pair.nodes[0], rehearsalSteps), pair.on(pair.nodes[1], rehearsalSteps)];
-  const former = await Promise.all([here.readSetting({}), there.readSetting({})]);
-  const setting = { serial: Math.max(...former.map((one) => (one.ok ? one.value.serial : 0))) + 1, isOn };
-  const written = await here.writeSetting(setting);
-  return written.ok ? success((await there.writeSetting(setting)).ok) : written;
+  if (!stored.ok) return stored;
+  const nodes = await readyAmong(
+    pair,
+    pair.nodes.filter((node) => hasPassed(node, directions)),
+    progress,
+  );
+  const noted = await onBoth(pair, rehearsalSteps, (steps) => steps.storePasses({ nodes, ageMs: ageMs() }));
+  return noted.ok ? success(report.resources) : noted;
 }
 
 /** The daemon starts this step when the readiness check `rehearsal` asks for it. */

@@ -43,9 +43,12 @@ export function addReadiness(program: Command, session: Session): void {
   });
 }
 
-async function rehearseIfOn(invocation: Invocation, directories: Directories): Promise<void> {
+async function rehearseIfOn(invocation: Invocation, directories: Directories, isWanted: boolean): Promise<void> {
   const status = await ask(directories.runDir, 'status', {});
-  if (!status.ok || status.value.rehearsal?.isOn !== true) return;
+  if (!status.ok) return;
+  const isOn = status.value.rehearsal?.isOn === true;
+  if (!isOn && !isWanted) warn(invocation, describeLine({ code: 'rehearsal-not-planned', fields: {} }));
+  if (!isOn || !isWanted) return;
   const { rehearseAloud } = await import('../tasks/run-rehearsal.ts');
   const rehearsed = await rehearseAloud(invocation, directories);
   if (!rehearsed.ok) warn(invocation, `the last rehearsal counts. ${describeLine(rehearsed.problem)}`);
@@ -58,7 +61,7 @@ async function check(
 ): Promise<Result<number>> {
   const { runDir } = directories;
   if (always || undo) return failure('usage', { reason: '--always and --undo belong to "pairbeat readiness accept".' });
-  if (rehearsal) await rehearseIfOn(invocation, directories);
+  await rehearseIfOn(invocation, directories, rehearsal);
   const answer = await checkReadiness(runDir);
   if (!answer.ok) return answer;
   const status = await ask(runDir, 'status', {});

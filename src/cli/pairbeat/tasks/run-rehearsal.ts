@@ -1,5 +1,6 @@
 /** Performs `pairbeat rehearse`, and prints its result. */
-import { rehearse, setAutomatic } from '../../../admin/procedures/rehearsal/rehearse.ts';
+import { rehearse } from '../../../admin/procedures/rehearsal/rehearse.ts';
+import { readSetting, replaceSetting } from '../../../admin/procedures/rehearsal/setting.ts';
 import { type RunningPair, runningPair } from '../../../admin/procedures/runner/running-pair.ts';
 import { checkReadiness } from '../../../admin/readiness.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -21,6 +22,9 @@ const endings: Readonly<Record<RehearsalOutcome, readonly [number, string]>> = {
     'The rehearsal has found no fault, but it has not shown that a takeover works. "pairbeat drill" tests a real one.',
   ],
 };
+
+const refusalEnding =
+  'A client test that cannot run shows nothing. Correct the test or remove it, and repeat the command.';
 
 function resourceLines({
   resource = 'the client tests',
@@ -76,7 +80,9 @@ export async function runRehearsal(
   }
   const resources = result.value;
   const outcome = outcomeOf(resources);
-  const [code, ending] = endings[outcome];
+  const [code, usual] = endings[outcome];
+  const kinds = new Set(resources.flatMap(({ findings }) => findings.map(({ kind }) => kind)));
+  const ending = kinds.size === 1 && kinds.has('refusal') ? refusalEnding : usual;
   const listed = resources
     .map(resourceLines)
     .map(([head, ...rest]) => `${head}\n${rest.map((line) => wrap(line, columns, '  ', '  ')).join('')}`);
@@ -90,7 +96,8 @@ async function change(
 ): Promise<Result<{ isOn: boolean; isOnPeer: boolean; text: string }>> {
   const pair = await openPair(directories);
   if (!pair.ok) return pair;
-  const changed = await setAutomatic(pair.value, isOn);
+  const former = await readSetting(pair.value);
+  const changed = former.ok ? await replaceSetting(pair.value, former.value, { isOn }) : former;
   if (!changed.ok) return changed;
   const effect = isOn
     ? 'The pair now rehearses the takeover daily, and after a change of packages or files. The first rehearsal begins within two minutes.'

@@ -1,5 +1,6 @@
+import { resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { commandSteps } from '../../../../src/admin/procedures/patch/command-unit.ts';
+import { rehearsalSteps } from '../../../../src/admin/procedures/rehearsal/host-steps.ts';
 import type { Acceptance } from '../../../../src/protocol/readiness.ts';
 import type { RehearsalFinding } from '../../../../src/protocol/rehearsal.ts';
 import type { CheckContext } from '../../../../src/readiness/check.ts';
@@ -8,11 +9,20 @@ import { type Records, readRehearsal, writeRehearsal } from '../../../../src/rea
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { contextOf, put } from '../units/fixture.ts';
 
+const changedMs = vi.hoisted(() => new Map<unknown, number>());
+vi.mock('node:fs', async (original) => {
+  const fs = await original<typeof import('node:fs')>();
+  const lstatSync: unknown = (...args: Parameters<typeof fs.lstatSync>) =>
+    changedMs.has(args[0]) ? { ctimeMs: changedMs.get(args[0]) } : fs.lstatSync(...args);
+  return { ...fs, lstatSync };
+});
+
 const minute = 60_000;
 let folder: string;
 let beganMs: number;
 beforeEach(() => {
   folder = temporaryDirectory();
+  changedMs.clear();
   writeRehearsal(folder, 'setting', { serial: 1, isOn: true });
   put(`${folder}/site.ini`, '');
   beganMs = Date.now() + 3_600_000;
@@ -62,6 +72,15 @@ describe('the automatic rehearsal', () => {
     expect([await asks(5), await asks(5, { fromPeer: peerSays('due') })]).toEqual([false, true]);
   });
 
+  it.each(['/var/lib/dpkg/status', '/var/lib/rpm/rpmdb.sqlite', '/etc/passwd', 'site.ini', 'rehearsal.d'])(
+    'is due once %s has changed and then been left alone',
+    async (path) => {
+      store();
+      changedMs.set(resolve(folder, path), beganMs + 5 * minute);
+      expect([await asks(4), await asks(5.1), await asks(6)]).toEqual([false, false, true]);
+    },
+  );
+
   it('is repeated after a quarter of an hour while a finding stands', async () => {
     store([blocker]);
     expect([await asks(14), await asks(16)]).toEqual([false, true]);
@@ -98,7 +117,7 @@ it('counts the setting as chosen, unless the command that wrote it was undone', 
 describe("a rehearsal's finding", () => {
   it('blocks nothing once a patch has outdated it, and the next rehearsal is due', async () => {
     store([blocker]);
-    await commandSteps.on({ stateDir: folder } as never).outdateRehearsal({});
+    await rehearsalSteps.on({ stateDir: folder } as never).outdate({});
     expect(await checkAfter(5)).toMatchObject({ findings: [{ level: 'warning' }], asksForRehearsal: true });
   });
 

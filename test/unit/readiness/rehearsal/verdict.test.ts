@@ -80,9 +80,14 @@ describe('the verdict of a rehearsal', () => {
     expect(outcomeOf(judged(control, performed([start('web')])))).toBe('not-judged');
   });
 
-  it('is no pass if a host refuses to run a client test, or lacks memory while an answer differs', () => {
+  it('names a client test that cannot run once, whatever else is in doubt', () => {
     const refusing = performed([start('web'), { ...test(false), kind: 'refusal' }]);
-    expect(outcomeOf(judged(performed([start('web'), test(true)]), refusing))).toBe('not-judged');
+    expect(judged(refusing, { ...refusing, lacksMemory: true })[1]?.findings).toMatchObject([
+      { level: 'warning', text: 'In a rehearsal, node1 and node2 cannot run the test login' },
+    ]);
+  });
+
+  it('is no pass if a host lacks memory while an answer differs', () => {
     expect(outcomeOf(judged(sound, performed([start('app'), start('web'), port(404)], { lacksMemory: true })))).toBe(
       'not-judged',
     );

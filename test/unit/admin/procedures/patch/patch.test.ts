@@ -122,7 +122,7 @@ function stepsOf(node: string) {
       return success({ state: { kind: host.unit, how: 'exit code 100' }, lines: ['done\x1b[2J'], offset: 0 });
     },
     removeUnit: async () => success(Object.assign(host, { unit: 'absent' })),
-    outdateRehearsal: async () => success(Object.assign(host, { finding: '' })),
+    outdate: async () => success(Object.assign(host, { finding: '' })),
     readId: async () => success(`boot ${host.boots}`),
     async reboot() {
       host.boots += 1;
@@ -236,12 +236,15 @@ describe('with automatic rehearsals', () => {
     world.isRehearsing = true;
   });
 
-  it.each(['start', 'request', 'port', 'test'] as const)('stops before the move at a finding: %s', async (kind) => {
-    world.rehearsed = found(kind);
-    const result = await patch();
-    expect(result.ok || describeWithAdvice(result.problem)).toMatch(/web.*node2.*fails.*no module.*--no-rehearsal/s);
-    expect([world.log, runs.record]).toEqual([[...firstHost, 'rehearse'], undefined]);
-  });
+  it.each(['start', 'request', 'port', 'test', 'refusal'] as const)(
+    'stops before the move at a finding: %s',
+    async (kind) => {
+      world.rehearsed = found(kind);
+      const result = await patch();
+      expect(result.ok || describeWithAdvice(result.problem)).toMatch(/web.*node2.*fails.*no module.*--no-rehearsal/s);
+      expect([world.log, runs.record]).toEqual([[...firstHost, 'rehearse'], undefined]);
+    },
+  );
 
   it.each([
     ['a pass', success([{ resource: 'web', node: 'node2', findings: [] }]), 'Passed: web on node2'],
@@ -278,6 +281,12 @@ describe('with automatic rehearsals', () => {
     world.log = [];
     await patch({ skipsRehearsal: true });
     expect(world.log).toEqual(whole);
+  });
+
+  it.each([true, false])('warns of --no-rehearsal unless it skips a rehearsal (automatic: %s)', async (isOn) => {
+    world.isRehearsing = isOn;
+    await patch({ skipsRehearsal: true });
+    expect(runs.warnings.map(({ code }) => code)).toEqual(isOn ? [] : ['rehearsal-not-planned']);
   });
 
   it('keeps the steps of a run that began without them', async () => {
