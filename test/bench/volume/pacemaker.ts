@@ -4,9 +4,8 @@ import type { KernelSite } from '../../system/hosts/kernels/site.ts';
 import { serviceAddress } from '../../system/tasks/pair.ts';
 import { drbdOn, minorOn, until } from '../../system/tasks/volume/pair.ts';
 import { folder } from '../../system/tasks/volume/services.ts';
+import { ocf, primitive, set } from '../cib.ts';
 import { corosyncConf } from '../databases/pacemaker.ts';
-
-type Values = Readonly<Record<string, string>>;
 
 const handlers: string = `handlers {
     fence-peer "/usr/lib/drbd/crm-fence-peer.sh --role Promoted --timeout 86400 --dc-timeout 86400";
@@ -19,25 +18,6 @@ async function correctHandler(host: KernelHost): Promise<void> {
   const text = (await host.read(path)).replace('in_ccm=$x ;;', () => 'in_ccm=$x; [ "$x" != 0 ] || in_ccm=false ;;');
   await host.write(path, text, 0o755);
 }
-
-function set(tag: string, id: string, values: Values): string {
-  const pairs = Object.entries(values).map(
-    ([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`,
-  );
-  return `<${tag} id="${id}">${pairs.join('')}</${tag}>`;
-}
-
-function primitive(
-  id: string,
-  agent: string,
-  values: Values,
-  monitors: readonly string[] = ['interval="10s"'],
-): string {
-  const operations = monitors.map((monitor, index) => `<op id="${id}-monitor-${index}" name="monitor" ${monitor}/>`);
-  return `<primitive id="${id}" ${agent}>${set('instance_attributes', `${id}-values`, values)}<operations>${operations.join('')}</operations></primitive>`;
-}
-
-const ocf = (provider: string, type: string): string => `class="ocf" provider="${provider}" type="${type}"`;
 
 /** Nothing starts before the constraints are there. */
 const sections = (minor: string): readonly string[] => [
