@@ -39,16 +39,31 @@ const leftovers = async (host: AnyHost): Promise<string> =>
     `grep -c . /proc/1/mountinfo; ls /run/heartbeat | grep -vc '^readiness-'; pgrep -cu shop || true; lsns -nt pid | wc -l; find /sys/fs/cgroup -name 'pairbeat-sandbox-*'`,
   ));
 
+/** The anonymous memory of Pairbeat's processes and of systemd, and the files that are kept in memory. */
+async function memoryKbOn(host: AnyHost): Promise<number> {
+  const figures = await shell(
+    host,
+    `for pid in 1 $(pgrep -f 'bin/(heartbeat|planner|agent-host|readiness-check)[.]'); do sed -n 's/^RssAnon://p' /proc/$pid/status; done
+     du -skx --exclude=journal /run /tmp /dev/shm /var/lib/heartbeat`,
+  );
+  return figures.split('\n').reduce((sum, line) => sum + (Number.parseInt(line, 10) || 0), 0);
+}
+
+/** A garbage collector's heap varies by some megabytes. */
+const growthKbMax = 16_000;
+
 /** The first step makes the pair. Of the others, only those run whose names contain one of the `words`, if there are any. */
 export function stepsOn(site: AnySite, rounds: number, words: readonly string[]): Step[] {
   const [node1, node2] = site.hosts;
   const both = <Value>(work: (host: AnyHost) => Promise<Value>): Promise<Value[]> => Promise.all(site.hosts.map(work));
   const story: Record<string, () => Promise<unknown>> = {
-    async 'a pair with separate /var/log and /srv rehearses by itself after init and add service'() {
+    async 'a pair with separate /var, /var/log and /srv rehearses by itself after init and add service'() {
       await both((host) =>
         shell(
           host,
-          'cp -a /var/log /run/log.copy; for f in /var/log /srv; do mount -t tmpfs -o mode=755 tmpfs $f; done; cp -a /run/log.copy/. /var/log',
+          `mkdir /run/old-var; mount --bind /var /run/old-var
+           for f in /var /var/log /srv; do mkdir -p $f; mount -t tmpfs -o mode=755 tmpfs $f; done
+           cp -a /run/old-var/. /var; umount /run/old-var`,
         ),
       );
       await initPair(site, '--deadtime', '10');
@@ -114,7 +129,10 @@ export function stepsOn(site: AnySite, rounds: number, words: readonly string[])
         );
         await put(host, dropIn, '[Service]\nExecStartPre=/usr/local/bin/ways-out\n');
         await shell(host, 'systemctl daemon-reload; systemctl start listener; systemctl start dbus || true');
-        await until('the listener runs', async () => (await host.read('/var/lib/listener.id')) !== '');
+        await until(
+          'the listener runs',
+          async () => (await host.run(['test', '-s', '/var/lib/listener.id'])).code === 0,
+        );
       });
       await rehearse(node1, 0);
       assert.deepEqual(await both(marksOn), [[], []]);
@@ -137,8 +155,13 @@ export function stepsOn(site: AnySite, rounds: number, words: readonly string[])
       await node1.must(['pkill', '-KILL', '-f', 'pairbeat rehearse$']);
       await killed;
       await until('the sandbox has ended', async () => (await scopesOn(node1)) === '');
+      await rehearse(node1, 0);
+      const firstKb = await both(memoryKbOn);
       for (let round = 0; round < rounds; round += 1) await rehearse(node1, 0);
       await until('nothing is left', async () => `${await both(leftovers)}` === `${before}`);
+      const lastKb = await both(memoryKbOn);
+      console.log(`The memory of the hosts was ${firstKb.join(' and ')} kB, and is ${lastKb.join(' and ')} kB.`);
+      assert.ok(lastKb.every((kb, at) => kb < firstKb[at]! + growthKbMax));
     },
     async 'a forced move to a host on which the application crashes late fails, and says where the service is'() {
       await node2.must(['chmod', '600', '/srv/shop/42/page.txt']);
