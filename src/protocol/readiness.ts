@@ -77,6 +77,8 @@ export interface CheckResult {
   readonly memory?: string;
   /** It has no secrets. Each change makes the peer run its checks, so it must not contain a time. */
   readonly forPeer?: string;
+  /** The files and folders whose change starts the checks again. */
+  readonly inputs?: readonly string[];
   /** The daemon then has the agent host bring the paths of `pairbeat add files` up to date. */
   readonly asksForCopy?: boolean;
   /** The daemon then has the agent host rehearse the takeover. */
@@ -113,9 +115,15 @@ export interface CheckRequest {
   readonly acceptance: Acceptance | undefined;
   readonly memories: Readonly<Record<string, string | undefined>>;
   readonly fromPeer: Readonly<Record<string, string | undefined>>;
+  /** The program may leave a process that takes the later requests on this socket. */
+  readonly residentSocket?: string;
 }
 
 export type CheckOutcomes = Readonly<Record<string, CheckResult | { readonly error: string }>>;
+
+export type FromResident =
+  | { readonly type: 'changed' }
+  | { readonly type: 'result'; readonly outcomes: CheckOutcomes; readonly isLast: boolean };
 
 export interface NodeReadiness extends Pick<CheckResult, 'checked' | 'findings'> {
   readonly node: string;

@@ -16,7 +16,10 @@ export const parseCheckRequest: JsonParser<CheckRequest> = jsonParser({
   required: ['self', 'peer', 'directories', 'resources', 'digestKeys', 'memories', 'fromPeer'],
 });
 
-export async function runChecks(request: CheckRequest): Promise<CheckOutcomes> {
+export const runChecks = (request: CheckRequest): Promise<CheckOutcomes> =>
+  runAll(request).catch(({ message }: Error) => ({ systemd: { error: message } }));
+
+async function runAll(request: CheckRequest): Promise<CheckOutcomes> {
   const host = await surveyHost(request);
   const { hasDiskAlarm, isRequested, memories, fromPeer } = request;
   const isAlwaysAccepted = (name: string): boolean =>
@@ -40,12 +43,15 @@ export async function runChecks(request: CheckRequest): Promise<CheckOutcomes> {
 }
 
 async function outcomeOf(check: Check, context: CheckContext): Promise<CheckOutcomes[string]> {
+  let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<{ error: string }>((resolve) => {
-    setTimeout(() => resolve({ error: 'it takes too long' }), checkTimeoutMs).unref();
+    timer = setTimeout(() => resolve({ error: 'it takes too long' }), checkTimeoutMs).unref();
   });
   try {
     return await Promise.race([check.run(context), timeout]);
   } catch (error) {
     return { error: (error as Error).message };
+  } finally {
+    clearTimeout(timer);
   }
 }

@@ -1,19 +1,11 @@
-/**
- * Connects the readiness checks to the running daemon. The agent host runs their program as a hook, which that of an
- * earlier release can do too.
- */
-import { randomUUID } from 'node:crypto';
-import { mkdirSync, rmSync, watch } from 'node:fs';
+/** Connects the readiness checks to the running daemon. */
+import { mkdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEvent } from '../../core/engine.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
-import { productFile } from '../../io/system/product-files.ts';
-import { type HookOutcome, readinessQueue } from '../../ports/agents.ts';
 import type { ClusterResource } from '../../protocol/cluster-model.ts';
 import type { StepRequest } from '../../protocol/procedures.ts';
 import {
@@ -25,6 +17,7 @@ import {
 } from '../../protocol/readiness.ts';
 import type { Activity } from '../activity.ts';
 import type { NodeParts } from '../node-parts.ts';
+import { CheckProgram } from './check-program.ts';
 import { Readiness, type RunInputs } from './readiness.ts';
 import { describeResources, digestKeysOf, localAddresses } from './request.ts';
 
@@ -35,23 +28,14 @@ export interface ReadinessLinks {
   readonly performStep: (request: StepRequest) => Promise<unknown>;
 }
 
-const programTimeoutMs = 40_000;
 /** One copy runs, and one waits in the agent host's queue for the changes that the first has missed. */
 const copiesMax = 2;
 const rehearsalPauseMs = { min: 60_000, max: 3_600_000 };
-const resultBytesMax = 8 << 20;
-const parseResult: JsonParser<{ readonly outcomes: CheckOutcomes }> = jsonParser({
-  type: 'object',
-  required: ['outcomes'],
-  properties: { outcomes: { type: 'object' } },
-});
 
 export function nodeReadiness(parts: NodeParts, { activity, feed, resources, performStep }: ReadinessLinks): Readiness {
   const { engine, clock, directories, host } = parts;
   const { self, peer } = engine.node.options;
-  // The program replaces the request in this file by its result. That of the previous daemon may still be running.
-  const file = join(directories.runDir, `readiness-${randomUUID()}`);
-  const call = { file: process.execPath, args: [productFile('dist/bin/readiness-check.cjs'), file], environment: {} };
+  const program = new CheckProgram(host, directories.runDir, () => readiness.noteChange());
   let copies = 0;
   let isRehearsing = false;
   let attempt: { readonly lastMs: number; readonly pauseMs: number } | undefined;
@@ -86,14 +70,7 @@ export function nodeReadiness(parts: NodeParts, { activity, feed, resources, per
       localAddresses: localAddresses(),
       hasDiskAlarm,
     };
-    replacePlainFile(file, JSON.stringify(request), 0o600);
-    const outcome = await new Promise<HookOutcome | undefined>((resolve) =>
-      host.runHook({ ...call, timeoutMs: programTimeoutMs, queue: readinessQueue, isQuiet: true }, resolve),
-    );
-    const result = parseResult(readPlainFile(file, resultBytesMax)?.toString() ?? '');
-    rmSync(file, { force: true });
-    if (!result.ok) throw new Error(outcome?.said ?? outcome?.how ?? 'the agent host was lost');
-    const { outcomes } = result.value;
+    const outcomes = await program.run(request);
     if (copies < copiesMax && Object.values(outcomes).some((one) => 'asksForCopy' in one && one.asksForCopy))
       copyFiles();
     if (!isRehearsing && Object.values(outcomes).some((one) => 'asksForRehearsal' in one && one.asksForRehearsal))
@@ -109,6 +86,7 @@ export function nodeReadiness(parts: NodeParts, { activity, feed, resources, per
         : undefined,
     placement: () => placementOf(engine.node),
     run: (inputs) => run(inputs).catch(({ message }: Error) => ({ program: { error: message } })),
+    endProgram: () => program.close(),
     watchAgents: (changed) => watchFolder(join(directories.runDir, comparedFolder), changed),
     send: (message) => feed({ to: 'transport', event: { type: 'send', nowUs: clock.nowUs(), message, dest: peer } }),
     authentication: () => engine.transport.authentication,

@@ -27,6 +27,7 @@ export interface ReadinessParts extends ExchangeParts {
   /** Returns a text that changes when a resource changes, starts or stops, or undefined while no program can run. */
   readonly placement: () => string | undefined;
   readonly run: (inputs: RunInputs) => Promise<CheckOutcomes>;
+  readonly endProgram: () => void;
   /** Calls `changed` when an agent has changed its compared values. Returns the function that ends this. */
   readonly watchAgents: (changed: () => void) => () => void;
   readonly mask: (text: string) => string;
@@ -65,13 +66,13 @@ export class Readiness {
   }
 
   begin(): void {
-    const { activity, watchAgents, nowMs } = this.#parts;
+    const { activity, watchAgents, endProgram, nowMs } = this.#parts;
     this.#dueMs = nowMs() + intervalMs;
     const run = (): number => {
       this.#advance();
       return this.#dueMs - nowMs();
     };
-    this.#stops = [activity.follow({ intervalMs: 1000, run }), watchAgents(() => this.noteChange())];
+    this.#stops = [activity.follow({ intervalMs: 1000, run }), watchAgents(() => this.noteChange()), endProgram];
   }
 
   /** Has the checks run soon, because their inputs have changed. */

@@ -84,6 +84,7 @@ class Comparison {
     const memory: Memory = { cache: {}, dueMs, loaded: {} };
     const earlier = (!context.isRequested && former?.cache) || {};
     const parts = { ...context, words: hostWords(context), earlier, cache: memory.cache };
+    const inputs: string[] = [];
     let room = itemsMax;
     for (const resource of context.resources) {
       const { id } = resource;
@@ -100,6 +101,7 @@ class Comparison {
         continue;
       }
       room -= walk.items.size;
+      inputs.push(...[...walk.items.keys()].filter((name) => name.startsWith('/')));
       this.#findExpired(id, walk);
       const differing = this.#compare(id, walk);
       const isReported = ({ path, atMs }: Edit): boolean => !differing.includes(path) && Math.floor(atMs) <= dueMs;
@@ -112,6 +114,7 @@ class Comparison {
       findings: this.#findings,
       memory: JSON.stringify(memory),
       forPeer: JSON.stringify(forPeer),
+      inputs,
     };
   }
 

@@ -19,7 +19,8 @@ import { type Server, serverOf } from './table.ts';
 /** A server resolves such a name at its start, and no file shows when that begins to fail. */
 const backendName = /\b(server|\w+_pass) [^;{\n]*?(?<=[ \t]|\/\/)(?!localhost)([\w-]+\.)+[a-z]+(?=[:/;\s])/;
 const cheapMs = 400;
-const reuseSeconds = 300;
+/** A change of a file starts the test. This time is for the inputs that no setting names. */
+const reuseSeconds = 3600;
 const systemFiles = [
   '/etc/passwd',
   '/etc/group',
@@ -81,6 +82,7 @@ export const serversCheck: Check = {
     const findings: ReadinessFinding[] = [];
     const earlier = context.isRequested ? [] : (context.memory ?? '').split('\n').map((line) => line.split(' '));
     const memory: string[] = [];
+    const watched: string[] = [];
     for (const service of context.services) {
       // `nginx -t` binds the ports for a moment, which would delay a start, and its open logs would delay an unmount.
       if (propertyOf(service.properties, 'ActiveState').endsWith('activating')) continue;
@@ -88,6 +90,9 @@ export const serversCheck: Check = {
       const server = serverOf(unit);
       if (server === undefined) continue;
       const inputs = inputsOf(unit, server);
+      const { files } = configurationOf(unit, server);
+      // A wildcard may include a new file. The folders at the top change for other reasons.
+      watched.push(...systemFiles, ...files, ...files.map(dirname).filter((folder) => folder.lastIndexOf('/') > 0));
       let [, expiry, kind] = earlier.find(([digest, end]) => digest === inputs && uptime() < Number(end)) ?? [];
       if (kind === undefined) {
         const began = performance.now();
@@ -121,6 +126,6 @@ export const serversCheck: Check = {
         what: kind === 'inconclusive' ? `${server.label} (incomplete)` : server.label,
       });
     }
-    return { checked, findings, memory: memory.join('\n') };
+    return { checked, findings, memory: memory.join('\n'), inputs: watched };
   },
 };

@@ -54,6 +54,7 @@ const direct: Readonly<Record<string, string>> = {
     io/planner/last-configured io/system/listen planner/cib-server planner/permanent-files planner/query-server
     postgresql/findings/serving/comparison
     postgresql/manager/cluster-link postgresql/manager/main bin/readiness-check daemon/readiness/node-readiness
+    daemon/readiness/check-program
     agent-host/runners/running-units bin/unit-guard daemon/units/unit-programs io/agents/start-markers
     io/agents/given-back-units`,
   'is repeated at each start':

@@ -31,6 +31,7 @@ class Node {
   constructor(self: string, peerName: string) {
     this.readiness = new Readiness({
       ...{ self, peerName, activity: this.activity, nowMs: Date.now, watchAgents: () => () => {} },
+      endProgram: () => {},
       peerGeneration: () => this.peerGeneration,
       placement: () => this.placement,
       run: (inputs) => this.#run(inputs),
