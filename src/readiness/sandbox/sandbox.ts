@@ -49,19 +49,12 @@ function commandOf({ hasSystemd, network }: Surroundings, memoryBytes: number, t
     ...[`MemoryMax=${memoryBytes}`, `RuntimeMaxSec=${Math.ceil(timeoutMs / 1000) + 5}`],
     ...['DevicePolicy=closed', 'DeviceAllow=char-pts'],
   ];
-  const scope = [
-    'systemd-run',
-    '--scope',
-    '--quiet',
-    '--collect',
-    `--unit=pairbeat-sandbox-${randomUUID().slice(0, 8)}`,
-  ];
+  const unit = `--unit=pairbeat-sandbox-${randomUUID().slice(0, 8)}`;
+  const scope = ['systemd-run', '--scope', '--quiet', '--collect', unit, '--description=Sandbox of Pairbeat'];
   const namespaces = ['--mount', '--pid', '--ipc', '--uts', '--cgroup', ...(network === 'host' ? [] : ['--net'])];
   return [
     ...['setpriv', '--pdeathsig=KILL', '--inh-caps=-all'],
-    ...(hasSystemd
-      ? [...scope, '--description=Sandbox of Pairbeat', ...properties.map((one) => `--property=${one}`), 'nice']
-      : []),
+    ...(hasSystemd ? [...scope, ...properties.map((one) => `--property=${one}`), 'nice'] : []),
     ...['unshare', ...namespaces, '--propagation=slave', '--fork', '--kill-child'],
     ...[process.execPath, productFile('dist/bin/sandbox.js')],
   ];
@@ -126,7 +119,8 @@ export async function runInSandbox<Value>(
   clearInterval(timer);
   process.off('SIGTSTP', suspend);
   closeSync(permit);
-  // A signal from elsewhere is that of the OOM killer.
-  if (end === undefined && child.signalCode !== null) return { kind: 'memory' };
-  return end ?? { kind: 'unavailable', reason: errors.trim().split('\n').at(-1) || 'it has ended early' };
+  const reason = errors.trim().split('\n').at(-1) || 'it has ended early';
+  // A signal from elsewhere is that of the OOM killer. Some versions of `unshare` fail to pass SIGKILL on.
+  const isKilled = child.signalCode !== null || reason.startsWith('unshare: sigprocmask unblock failed');
+  return end ?? (isKilled ? { kind: 'memory' } : { kind: 'unavailable', reason });
 }
