@@ -25,7 +25,7 @@ export function attachProgram(native: Libc, fd: number, instructions: readonly I
 }
 
 /** Encodes `struct sock_fprog`: the number of instructions, padding, and a pointer. */
-function encodePointerTo(native: Libc, program: Uint8Array): Uint8Array {
+export function encodePointerTo(native: Libc, program: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(native.longBytes * 2);
   const view = new DataView(bytes.buffer);
   view.setUint16(0, program.length / instructionBytes, littleEndian);
@@ -35,7 +35,7 @@ function encodePointerTo(native: Libc, program: Uint8Array): Uint8Array {
   return bytes;
 }
 
-function encodeProgram(instructions: readonly Instruction[]): Uint8Array {
+export function encodeProgram(instructions: readonly Instruction[]): Uint8Array {
   const bytes = new Uint8Array(instructions.length * instructionBytes);
   const view = new DataView(bytes.buffer);
   for (const [position, { code, ifTrue, ifFalse, value }] of instructions.entries()) {

@@ -4,6 +4,7 @@ import { existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:
 import { constants } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type ProgramEnd, runAs, runProgram } from '../program.ts';
+import { filterCalls } from './call-filter.ts';
 import { call, replaceProgram } from './calls.ts';
 import { bootTarget, emptyLogs, prepareBoot } from './contents.ts';
 import { createNetwork } from './network.ts';
@@ -41,6 +42,7 @@ export async function buildSandbox(order: Order<unknown>): Promise<void> {
   emptyLogs(order.logs);
   if (order.network !== 'host') await createNetwork(order.network);
   limitCapabilities(order);
+  filterCalls();
   if (!order.hasSystemd) return;
   prepareBoot(order.runDir);
   writeFileSync('/dev/shm/order', JSON.stringify(order), { mode: 0o600 });
