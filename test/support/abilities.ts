@@ -53,8 +53,17 @@ export const ipv6: Ability = ability('IPv6 on the loopback device', () =>
   (networkInterfaces()['lo'] ?? []).some(({ address }) => address === '::1'),
 );
 
-export const rootOverlay: Ability = ability('the right to mount an overlay of the root file system', () => {
-  const folder = temporaryDirectory();
-  const script = `mount -t tmpfs tmpfs "$0" && cd "$0" && mkdir u w r && mount -t overlay -o lowerdir=/,upperdir=u,workdir=w overlay r`;
-  return succeeds('unshare', ['--mount', '--pid', '--fork', 'sh', '-c', script, folder]);
-});
+function mountsOverlays(count: number): boolean {
+  const overlay = 'mkdir u$n w$n r$n; mount -t overlay -o lowerdir=$lower,upperdir=u$n,workdir=w$n overlay r$n';
+  const script = `mount -t tmpfs tmpfs "$0"; cd "$0"; lower=/; for n in $(seq ${count}); do ${overlay}; lower=r$n; done`;
+  return succeeds('unshare', ['--mount', '--pid', '--fork', 'sh', '-ec', script, temporaryDirectory()]);
+}
+
+export const rootOverlay: Ability = ability('the right to mount an overlay of the root file system', () =>
+  mountsOverlays(1),
+);
+
+/** The kernel stacks at most two overlays, and the root of a container may be the first. */
+export const stackedRootOverlays: Ability = ability('the right to stack two overlays on the root file system', () =>
+  mountsOverlays(2),
+);
