@@ -29,6 +29,12 @@ export const procedureMessages = {
     advice:
       'Run "pairbeat resume" on {node}. With --undo it undoes that run, and with --abandon it leaves the hosts as they are.',
   },
+  'procedure-outdated': {
+    what: 'The recorded "pairbeat {task}" on {node} is not continued, because the configuration shows that it has ended.',
+    meaning: 'The record may come from a backup.',
+    advice:
+      'If the services run where you expect them, run "pairbeat resume --abandon" on {node}. Otherwise run "pairbeat resume".',
+  },
   'procedure-too-old': {
     what: 'An interrupted "pairbeat {task}" on {node} is not continued, because the time of its record differs from the clock by more than an hour.',
     meaning: 'Such a record may come from a backup.',

@@ -197,6 +197,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'procedure-busy': 'try-again',
   'procedure-unfinished': 'try-again',
   'procedure-too-old': 'try-again',
+  'procedure-outdated': 'unsafe',
   'procedure-not-confirmed': 'unsafe',
   'kept-files-path-refused': 'invalid-parameter',
   'kept-files-overlap': 'invalid-parameter',

@@ -2,13 +2,14 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById } from '../../../core/cib/edit.ts';
 import type { Cib, Constraint } from '../../../core/cib/model.ts';
+import { readAttribute, withAttributeChanges } from '../../attributes.ts';
 import { isChanging } from '../../drill/plan.ts';
 import { findDefinition } from '../../resources.ts';
 import { partsOf, type RemovalPart, type RemovedData, removalOf } from '../features.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth, peerOf } from '../runner/running-pair.ts';
 import type { Notes, Summary, TaskContext, TaskStep } from '../runner/task.ts';
-import { checkOnline, cibShows, waitFor } from '../runner/wait.ts';
+import { awaitCib, checkOnline, cibShows, waitFor } from '../runner/wait.ts';
 import { awaitDeleted, withoutResources } from './delete.ts';
 import {
   areDeleted,
@@ -28,6 +29,7 @@ import { replaceRequests } from './unit-request.ts';
 type Service = RemovedUnit | RemovedData;
 
 const timeoutMs = 300_000;
+const joinWaitMs = 15_000;
 
 const hostOf = (notes: Notes, service: Service): string =>
   notes.get(`host ${(service.kind === 'unit' && service.volumes?.[0]) || service.id}`) ?? service.node;
@@ -198,6 +200,35 @@ function servicesOn(notes: Notes, removal: Removal, node: string): HostServices 
   return services;
 }
 
+/** This attribute of the command's node lasts until the services are started. A record from a backup finds none. */
+const markName = 'pairbeat-removing';
+
+const markPlace = ({ configuration }: Cib, { pair }: TaskContext) =>
+  ({
+    scope: 'nodes',
+    nodeId: configuration.nodes.find(({ uname }) => uname === pair.nodes[0])?.id ?? pair.nodes[0],
+  }) as const;
+
+const setMark = (context: TaskContext, value: string | undefined): Promise<Result<unknown>> =>
+  context.pair.changeCib((cib) =>
+    success(withAttributeChanges(cib, [{ location: markPlace(cib, context), name: markName, value }])),
+  );
+
+const isMarked = (cib: Cib, context: TaskContext, removal: Removal): boolean =>
+  readAttribute(cib, markPlace(cib, context), markName) === idsIn(removal).join();
+const isDeleted = (cib: Cib, { resources }: Removal): boolean => resources.every(({ id }) => !findDefinition(cib, id));
+
+function markedStep(context: TaskContext, removal: Removal): Pick<TaskStep, 'isOutdated' | 'abandon'> {
+  return {
+    async isOutdated() {
+      // A restored host has the CIB of its backup until it has joined its peer.
+      await awaitCib(context).then(() => waitFor(context, joinWaitMs, () => checkOnline(context.pair)));
+      return cibShows(context, (cib) => isDeleted(cib, removal) && !isMarked(cib, context, removal));
+    },
+    abandon: () => setMark(context, undefined),
+  };
+}
+
 /** Much time may have passed since the first step, so each service is held again. */
 async function commitDeletion(context: TaskContext, notes: Notes, removal: Removal): Promise<Result<unknown>> {
   const { pair } = context;
@@ -207,6 +238,7 @@ async function commitDeletion(context: TaskContext, notes: Notes, removal: Remov
     () => checkOnline(pair),
     () => each(primaries, (primary) => holdPrimary(context, notes, primary)),
     () => holdUnits(context, notes, units),
+    () => setMark(context, idsIn(removal).join()),
     () => onBoth(pair, hostSteps, (_, node) => giveBack(context, notes, node, units)),
   );
   if (!held.ok) return held;
@@ -251,25 +283,30 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
   const [units, primaries] = [unitsIn(removal), primariesOf(removal)];
   const unitNames = units.map(({ unit }) => unit);
   const held = units.filter((unit) => unit.volumes === undefined);
+  const marked = markedStep(context, removal);
   const steps: (TaskStep | false)[] = [
     primaries.length > 0 && {
+      ...marked,
       title: `Keep the primary of ${namesOf(primaries)} on its host`,
       perform: (notes) => each(primaries, (primary) => holdPrimary(context, notes, primary)),
       undo: () => pair.changeCib((cib) => success(primaries.map(({ id }) => banId(id)).reduce(removeById, cib))),
     },
     held.length > 0 && {
+      ...marked,
       title: `Keep ${namesOf(held)} on one host, and enable the start at boot only there`,
       isIrreversible: true,
       perform: (notes) => holdUnits(context, notes, units),
     },
     resources.length > 0 && {
+      ...marked,
       title: `Remove ${namesOf(resources)} from the cluster${primaries.some(({ kind }) => kind === 'volume') ? ', and let systemd mount the data' : ''}`,
       isIrreversible: true,
       worksWithoutPeer: true,
       perform: (notes) => handOver(context, notes, removal),
-      holdsService: () => cibShows(context, (cib) => resources.every(({ id }) => !findDefinition(cib, id))),
+      holdsService: () => cibShows(context, (cib) => isDeleted(cib, removal) && isMarked(cib, context, removal)),
     },
     resources.length > 0 && {
+      ...marked,
       title: 'Wait until both nodes have stopped what was removed',
       perform: (notes) =>
         inOrder(
@@ -280,6 +317,7 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
               primaries,
               async (one) => removalOf(one).release?.(pair, one, hostOf(notes, one)) ?? success(undefined),
             ),
+          () => setMark(context, undefined),
         ),
     },
     ...partsOf('remove').map((part) => {

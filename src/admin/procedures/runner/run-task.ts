@@ -10,7 +10,7 @@ import {
   runProcedure,
   type Unfinished,
 } from './run-procedure.ts';
-import type { Held, RecordedTask, Summary, Task, TaskContext } from './task.ts';
+import type { Held, RecordedTask, Summary, Task, TaskContext, TaskStep } from './task.ts';
 import type { TaskRecord, TaskRecords } from './task-record.ts';
 import { TaskRun } from './task-run.ts';
 import { checkOnline } from './wait.ts';
@@ -70,12 +70,18 @@ export function resumeTask(
   return runProcedure({ codes, check: checkRecord }, parts);
 }
 
-/** Returns whether a service stays stopped until the recorded run continues. */
-export const isServiceHeld = async (
+export const currentStep = (
   task: RecordedTask<unknown>,
   { plan, begun }: TaskRecord,
   context: TaskContext,
-): Promise<Held> => (await task.steps(plan, context)[begun - 1]?.holdsService?.()) ?? false;
+): TaskStep | undefined => task.steps(plan, context)[Math.max(begun - 1, 0)];
+
+/** Returns whether a service stays stopped until the recorded run continues. */
+export const isServiceHeld = async (
+  task: RecordedTask<unknown>,
+  record: TaskRecord,
+  context: TaskContext,
+): Promise<Held> => record.begun > 0 && ((await currentStep(task, record, context)?.holdsService?.()) ?? false);
 
 async function check<Request, Plan>(
   task: Task<Request, Plan>,

@@ -12,6 +12,8 @@ export interface TaskRecord {
   readonly nodes: readonly [string, string];
   /** The name of the host that wrote the record, which need not be the name of its node. */
   readonly host?: string;
+  /** A restore may give the file another time. Release 1.2.0 does not write it. */
+  readonly writtenMs?: number;
   readonly request: unknown;
   readonly plan: unknown;
   /** The number of steps that have begun and have not been undone. */
@@ -35,6 +37,7 @@ const parseRecord: JsonParser<TaskRecord> = jsonParser({
   properties: {
     task: { type: 'string' },
     host: { type: 'string' },
+    writtenMs: { type: 'number' },
     nodes: { type: 'array', items: { type: 'string' }, minItems: 2, maxItems: 2 },
     begun: { type: 'integer', minimum: 0 },
     direction: { enum: ['perform', 'undo'] },
@@ -50,7 +53,8 @@ export function taskRecordsIn(stateDir: string): TaskRecords {
       const parsed = parseRecord(readFileSync(path, 'utf8'));
       return parsed.ok ? parsed : failure('procedure-record-unusable');
     },
-    write: (record) => replaceDurably(path, `${JSON.stringify({ ...record, host: hostname() })}\n`, 0o600),
+    write: (record) =>
+      replaceDurably(path, `${JSON.stringify({ ...record, host: hostname(), writtenMs: Date.now() })}\n`, 0o600),
     remove: () => removeDurably(path),
   };
 }

@@ -31,6 +31,10 @@ export interface TaskStep {
    * whatever its age, so the answer must not come from the record, which may be from a backup.
    */
   holdsService?(): Promise<Held>;
+  /** Returns whether the pair shows that the run has ended. Even a recent record is then not continued at boot. */
+  isOutdated?(): Promise<Held>;
+  /** Runs before the record is forgotten. A failure does not prevent that. */
+  abandon?(): Promise<unknown>;
 }
 
 /** While the pair cannot be read, an unattended run neither continues nor gives up. */

@@ -6,12 +6,15 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isLocked } from '../../../admin/procedures/runner/activity.ts';
 import type { RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
 import {
+  currentStep,
   isServiceHeld,
   plainOutcome,
   resumeTask,
   type TaskOutcome,
   type TaskParts,
 } from '../../../admin/procedures/runner/run-task.ts';
+import type { RecordedTask, TaskStep } from '../../../admin/procedures/runner/task.ts';
+import type { TaskRecord } from '../../../admin/procedures/runner/task-record.ts';
 import { tasks } from '../../../admin/procedures/tasks.ts';
 import { failure, success } from '../../../core/base/result.ts';
 import { replaceDurably } from '../../../durable/files.ts';
@@ -34,12 +37,22 @@ const quickAttemptsMax = 30;
 
 const shortName = (name: string): string => name.toLowerCase().replace(/\..*/, '');
 
-async function abandon({ isDryRun, confirm, records }: TaskParts): Promise<RunResult<TaskOutcome>> {
+async function abandon({ isDryRun, confirm, records }: TaskParts, step?: TaskStep): Promise<RunResult<TaskOutcome>> {
   if (isDryRun) return success(plainOutcome('dry-run', 'Without --dry-run, the interrupted run would be forgotten.'));
   if (!(await confirm('Forget the interrupted run, and keep its changes so far?')))
     return failure('procedure-not-confirmed');
+  await step?.abandon?.();
   records.remove();
   return success(plainOutcome('done', 'The run is forgotten, and its changes so far stay. Check "pairbeat status".'));
+}
+
+/** A record with a damaged plan can still be abandoned. */
+function stepOf(task: RecordedTask<unknown>, record: TaskRecord, parts: TaskParts): TaskStep | undefined {
+  try {
+    return currentStep(task, record, parts);
+  } catch {
+    return undefined;
+  }
 }
 
 interface Attempt {
@@ -64,16 +77,20 @@ async function attempt(call: TaskCall<ResumeFlags>, hasDied = false): Promise<At
         const line = `No interrupted command is recorded on ${node}. If one has continued after a boot, "journalctl -u pairbeat-resume" shows its result.`;
         return success(plainOutcome('unchanged', line));
       }
-      if (flags.abandon) return abandon(parts);
       const task = await tasks[record.value.task]?.();
+      const step = task && stepOf(task, record.value, parts);
+      if (flags.abandon) return abandon(parts, step);
       // A clone has the record of its original, and at boot its daemon may not tell its name yet.
       const isOwn =
         record.value.nodes[0] === node &&
         (!flags.atBoot || shortName(hostname()) === shortName(record.value.host ?? node));
       if (task === undefined || !isOwn) return failure('procedure-record-unusable');
-      const ageMs = Math.abs(Date.now() - statSync(join(directories.stateDir, taskRecordName)).mtimeMs);
+      const isOutdated = flags.atBoot && !hasDied && (await step?.isOutdated?.());
+      if (isOutdated === true) return failure('procedure-outdated', { node, task: task.name });
+      const { mtimeMs } = statSync(join(directories.stateDir, taskRecordName));
+      const ageMs = Math.max(...[mtimeMs, record.value.writtenMs ?? mtimeMs].map((ms) => Math.abs(Date.now() - ms)));
       const needsReason = flags.atBoot && (hasDied || ageMs > unattendedAgeMsMax);
-      const held = !needsReason || (await isServiceHeld(task, record.value, parts));
+      const held = isOutdated || !needsReason || (await isServiceHeld(task, record.value, parts));
       isUrgent = held === 'unknown';
       if (held !== true)
         return hasDied

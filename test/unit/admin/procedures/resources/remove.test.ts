@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { removeAll } from '../../../../../src/admin/procedures/dissolve/remove-all.ts';
 import { removeResource } from '../../../../../src/admin/procedures/resources/remove-resource.ts';
-import { isServiceHeld } from '../../../../../src/admin/procedures/runner/run-task.ts';
+import { currentStep, isServiceHeld } from '../../../../../src/admin/procedures/runner/run-task.ts';
 import { readRemovedName } from '../../../../../src/cli/pairbeat/tasks/run-resources.ts';
 import { failure } from '../../../../../src/core/base/result.ts';
 import { removeById } from '../../../../../src/core/cib/edit.ts';
@@ -38,6 +38,30 @@ describe('remove NAME', () => {
     expect(await isHeld()).toBe(true);
     pair.cib = cib;
     expect(await isHeld()).toBe(false);
+  });
+
+  it('does not continue unattended from the record of a removal that has finished since', async () => {
+    const pair = await FakePair.with(shop);
+    await pair.runs.cutPower(removeResource, { name: 'shop' }, 2);
+    const record = pair.runs.record!;
+    expect(await remove(pair, 'shop')).toMatchObject(done);
+    expect(await isServiceHeld(removeResource, record, pair.runs.parts())).toBe(false);
+  });
+
+  it.each([1, 2, 3])('takes the record of step %i for outdated only once the removal has ended', async (begun) => {
+    const pair = await FakePair.with(shop);
+    await pair.runs.cutPower(removeResource, { name: 'shop' }, Math.min(begun, 2));
+    const step = currentStep(removeResource, { ...pair.runs.record!, begun }, pair.runs.parts())!;
+    expect(await step.isOutdated!()).toBe(false);
+    await remove(pair, 'shop');
+    expect(await step.isOutdated!()).toBe(true);
+  });
+
+  it('does not continue unattended from the record of a removal that was abandoned', async () => {
+    const pair = await FakePair.with(shop);
+    await pair.runs.cutPower(removeResource, { name: 'shop' }, 2);
+    await currentStep(removeResource, pair.runs.record!, pair.runs.parts())!.abandon!();
+    expect(await isServiceHeld(removeResource, pair.runs.record!, pair.runs.parts())).toBe(false);
   });
 
   it('does not take an unreadable CIB for a held service', async () => {
@@ -150,6 +174,7 @@ describe('remove NAME', () => {
     pair.afterCommit = () => pair.actions.some((one) => /^postgresql.* stops/.test(one)) && pair.offline.add('node2');
     expect(await removeAlone(pair, 'postgresql')).toMatchObject({ problem: { rollback: 'kept' } });
     expect(pair.calls).toEqual(['node1 startAlone']);
+    pair.afterCommit = () => {};
     pair.offline.clear();
     expect(await remove(pair, 'postgresql')).toMatchObject(done);
     expect(pair.calls.at(-1)).toBe('node2 retire');

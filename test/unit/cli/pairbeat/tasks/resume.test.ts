@@ -12,6 +12,7 @@ interface Plan {
   readonly fails: boolean;
   readonly isIrreversible?: boolean;
   readonly isHeld?: boolean;
+  readonly isOutdated?: boolean;
 }
 
 const world = vi.hoisted(() => ({ attempts: 0, failures: 0, unknown: 0, onPause: (): void => {} }));
@@ -26,12 +27,13 @@ vi.mock('../../../../../src/client/connection.ts', () => ({
 vi.mock('../../../../../src/admin/procedures/tasks.ts', () => {
   const summary = () => ({ lines: [], data: {} });
   const failed = { ok: false, problem: { code: 'procedure-step-failed', fields: { node: 'node1', reason: 'No.' } } };
-  const steps = ({ fails, isIrreversible, isHeld }: Plan) => [
+  const steps = ({ fails, isIrreversible, isHeld, isOutdated }: Plan) => [
     {
       ...{
         title: 'Work',
         worksWithoutPeer: true,
         isIrreversible,
+        isOutdated: async () => isOutdated === true,
         holdsService: async () => (world.unknown-- > 0 ? 'unknown' : isHeld),
       },
       perform: async () => (++world.attempts <= world.failures || fails ? failed : { ok: true }),
@@ -88,6 +90,19 @@ it.each([2, -2])('continues a record of the age %i h only if its step holds a se
   expect([world.attempts, refused.error]).toEqual([0, expect.stringMatching(/more than\s+an\s+hour/)]);
   const { code } = await interruptedRun({ fails: false, isHeld: true }, hours).resume();
   expect([world.attempts, code]).toEqual([1, 0]);
+});
+
+it('takes the age from the record itself, because a restore can give its file a new time', async () => {
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 2 * 3_600_000);
+  const { resume, stateDir } = interruptedRun({ fails: false });
+  clock.mockRestore();
+  utimesSync(join(stateDir, taskRecordName), new Date(), new Date());
+  expect([(await resume()).error, world.attempts]).toEqual([expect.stringMatching(/more than\s+an\s+hour/), 0]);
+});
+
+it('does not continue a recent record of a run that has ended since', async () => {
+  const { error } = await interruptedRun({ fails: false, isOutdated: true }).resume();
+  expect([world.attempts, error]).toEqual([0, expect.stringMatching(/--abandon/)]);
 });
 
 it('repeats a failed step that holds a service until it succeeds, and slows down after 30 attempts', async () => {
