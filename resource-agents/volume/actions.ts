@@ -114,6 +114,8 @@ export async function monitor(instance: Instance): Promise<AgentResult> {
     Number(instance.recordedErrors()),
   ];
   if (errors < before) noteMounted(instance);
+  // The status reports it, and the check of the file system needs a primary.
+  if (instance.isDamaged()) return { exitCode: ocf.promoted };
   // After an error, the kernels of Debian 12 and 13 refuse all writes, but list the same options.
   return errors > before || options.some((option) => ['ro', 'emergency_ro', 'shutdown'].includes(option))
     ? failed('The file system accepts no more writes. "journalctl -k" shows why.')

@@ -10,6 +10,7 @@ import {
   scores,
 } from '../../src/core/volume/rules.ts';
 import {
+  damageAttribute,
   drbdadmArguments,
   drbdFile,
   drbdText,
@@ -58,6 +59,12 @@ export class Instance {
     return this.#read(`/sys/fs/ext4/drbd${this.settings.minor}/errors_count`).trim();
   }
 
+  /** A mount has not ended the earlier errors, so another one would not help either. */
+  isDamaged(): boolean {
+    const before = Number(this.marker('mounted').read());
+    return before > 0 && Number(this.recordedErrors()) > before;
+  }
+
   marker(name: MarkerName): TextFile {
     return this.context.machine.file(markerPath(this.#runDir, this.settings.minor, name));
   }
@@ -94,7 +101,12 @@ export class Instance {
   async publishScore(): Promise<undefined> {
     const { machine } = this.context;
     const state = this.state();
-    const score = state === undefined ? '-INFINITY' : promotionScore(state, this.mayBePromoted(state));
+    // Both copies have the damage, so a service that fails on it must not take the volume from host to host.
+    const staysAtPeer = this.peerScore() === scores.primary && this.#isDamagedOn(this.facts?.peer);
+    const score = state === undefined ? '-INFINITY' : promotionScore(state, this.mayBePromoted(state) && !staysAtPeer);
+    const isDamaged = this.isDamaged();
+    if (isDamaged !== this.#isDamagedOn(this.node))
+      await setAttribute(machine, damageAttribute(machine.resource), isDamaged ? '1' : '0');
     if (this.#scoreOn(this.node) !== score) await setAttribute(machine, scoreAttribute(machine.resource), score);
   }
 
@@ -144,7 +156,15 @@ export class Instance {
   }
 
   #scoreOn(node: string): string {
-    return this.#read(`${this.#runDir}/known/reboot/${node}/${scoreAttribute(this.context.machine.resource)}`).trim();
+    return this.#attributeOn(node, scoreAttribute);
+  }
+
+  #isDamagedOn(node: string | undefined): boolean {
+    return node !== undefined && this.#attributeOn(node, damageAttribute) === '1';
+  }
+
+  #attributeOn(node: string, nameOf: (resource: string) => string): string {
+    return this.#read(`${this.#runDir}/known/reboot/${node}/${nameOf(this.context.machine.resource)}`).trim();
   }
 
   #read(path: string): string {

@@ -84,7 +84,14 @@ function causeOfWait(drbd: DrbdState, { name, isUp, sickness }: DrbdPeer): strin
     : `${name} does not acknowledge them. Check its disk and the replication link`;
 }
 
+export const damage: Finding = {
+  level: 'outage',
+  text: 'The file system accepts no writes, because ext4 has met errors again. Both copies have the damage, so the volume stays on this node. Stop its services and run e2fsck here, as "Check its file system" in docs/configure/volume.md describes.',
+};
+
+export const heldWritesText: string = 'All writes are held';
+
 export const heldWrites = (wait: PeerWait | undefined, peer: DrbdPeer, nowMs: number): Finding[] =>
   wait === undefined || nowMs - wait.sinceMs < outageMs
     ? []
-    : [{ level: 'outage', text: `All writes are held, because ${causeOfWait(wait.state, peer)}.` }];
+    : [{ level: 'outage', text: `${heldWritesText}, because ${causeOfWait(wait.state, peer)}.` }];

@@ -79,6 +79,8 @@ export const isRegistered = (minor: number, read: (path: string) => string): boo
   );
 export const deviceUuid = (uuid: string): string => uuid.replaceAll('-', '').slice(0, 16);
 export const scoreAttribute = (resource: string): string => `master-${resource}`;
+/** It is 1 on a primary whose file system has met another error since one that `e2fsck` has not repaired. */
+export const damageAttribute = (resource: string): string => `pairbeat-damaged-${resource}`;
 
 /**
  * The files that last until the instance stops.

@@ -15,9 +15,16 @@ import {
   replicationAttribute,
 } from '../../core/replication/report.ts';
 import { type DrbdState, isInSync } from '../../core/volume/drbd-state.ts';
-import { type DrbdOwner, type DrbdPeer, drbdReport, heldWrites } from '../../core/volume/report.ts';
+import {
+  type DrbdOwner,
+  type DrbdPeer,
+  damage,
+  drbdReport,
+  heldWrites,
+  heldWritesText,
+} from '../../core/volume/report.ts';
 import { nextPeerWait, type PeerWait } from '../../core/volume/rules.ts';
-import { type MarkerName, markerPath, scoreAttribute } from '../../core/volume/settings.ts';
+import { damageAttribute, type MarkerName, markerPath, scoreAttribute } from '../../core/volume/settings.ts';
 import { drbdMinorsOf, minorsOf, readDrbdState } from '../../io/health/drbd.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -75,7 +82,8 @@ function attributesOf(
     sickness: sickness?.stage === 'recovering' ? undefined : sickness,
   };
   const held = minors.flatMap((minor) => heldWrites(waits.get(minor), peer, nowMs));
-  return [formatReplicationReport(drbdReport(state, owner, peer)), formatFindings(held.slice(0, 1))];
+  const findings = [...held.slice(0, 1), ...(attributes.own.get(damageAttribute(written)) === '1' ? [damage] : [])];
+  return [formatReplicationReport(drbdReport(state, owner, peer)), formatFindings(findings)];
 }
 
 /** Returns the time until the next call is due. */
@@ -108,7 +116,7 @@ export function awaitsPeerCopy({ attributes }: NodeState, { configuration }: Gro
       attributes.hidden.get(attributeOf(reportingNameOf(resource))) ?? '';
     return (
       traitsOf(resource.type).replication === 'drbd' &&
-      own(findingsAttribute) !== '' &&
+      own(findingsAttribute).includes(heldWritesText) &&
       parseReplicationReport(own(replicationAttribute)).state === 'disconnected'
     );
   });

@@ -64,7 +64,7 @@ class Node {
   async #run(program: string, words: readonly string[]) {
     if (program === 'drbdadm') expect(words.slice(0, 2)).toEqual(['--config-file', ownFile]);
     const args = program === 'drbdadm' ? words.slice(2) : words;
-    if (program === 'attrd_updater') this.files.set(scoreFile, args[3]!);
+    if (program === 'attrd_updater') this.files.set(`/run/known/reboot/node1/${args[1]}`, args[3]!);
     else this.commands.push([program, ...args].join(' '));
     const hasFailed = (this.effects[`${program} ${args[0]}`] ?? this.effects[program])?.() === false;
     const output = (program === 'drbdmeta' ? this.uuids[args[2]!] : this.outputs[program]) ?? '';
@@ -429,13 +429,41 @@ it('takes no other disk for one that is only late, because that may be a clone',
 
 it('fails after an error of ext4 that the mount options do not show, but not for one from before the mount', async () => {
   const node = new Node(replica);
-  node.files.set(errorsFile, '3\n');
+  node.files.set(errorsFile, '0\n');
   await node.perform('promote');
   node.files.set(errorsFile, '4\n');
   expect(await node.perform('monitor')).toBe(ocf.generic);
   await node.perform('demote');
   node.show(replica);
   expect([await node.perform('promote'), await node.perform('monitor')]).toEqual([ocf.success, ocf.promoted]);
+});
+
+it('stays promoted and reports the damage if ext4 meets another error before e2fsck has run', async () => {
+  const node = new Node(replica);
+  const monitorWith = async (errors: number) => {
+    node.files.set(errorsFile, `${errors}\n`);
+    return [await node.perform('monitor'), node.files.get('/run/known/reboot/node1/pairbeat-damaged-data')];
+  };
+  node.files.set(errorsFile, '1\n');
+  await node.perform('promote');
+  expect(await monitorWith(1)).toEqual([ocf.promoted, undefined]);
+  node.files.set(mountFile, 'rw\nemergency_ro\n');
+  expect(await monitorWith(2)).toEqual([ocf.promoted, '1']);
+  node.files.set(mountFile, 'rw\n');
+  expect(await monitorWith(0)).toEqual([ocf.promoted, '0']);
+});
+
+it.each([
+  ['is the primary', '2000', 'up', '-INFINITY'],
+  ['was demoted', '1000', 'up', '1000'],
+  ['has lost its disk', '1', 'up', '1000'],
+  ['was fenced', '2000', 'ended', '1000'],
+])('offers its copy of a damaged file system unless the peer keeps it: the peer %s', async (_, peer, peerIs, score) => {
+  const node = new Node(replica);
+  node.know({ peerIs });
+  node.files.set('/run/known/reboot/node2/master-data', peer).set('/run/known/reboot/node2/pairbeat-damaged-data', '1');
+  await node.perform('monitor');
+  expect(node.score).toBe(score);
 });
 
 it('does not take the reset of the counter by e2fsck for an error, but the next error', async () => {

@@ -10,10 +10,15 @@ const synchronous = 'state=synchronous role=primary';
 const inSync = 'Connected Primary/Secondary UpToDate/UpToDate';
 
 /** Publishes each of the states, 10 s after the previous one. */
-function follow(resource: { kind: string }, states: string[], capabilities: string = procedureCapability) {
+function follow(
+  resource: { kind: string },
+  states: string[],
+  capabilities: string = procedureCapability,
+  own = new Map(),
+) {
   const hidden = new Map<string, string>();
   const group = { ownership: 'running', isShared: resource.kind === 'call', configuration: { resources: [resource] } };
-  const attributes = { hidden, peer: new Map(), peerHidden: new Map() };
+  const attributes = { own, hidden, peer: new Map(), peerHidden: new Map() };
   const node = { options: { peer: 'node2' }, groups: [group], peer: { presence: 'up' }, attributes };
   const waits = new Map();
   const command = ({ name, value }: { name: string; value?: string }) =>
@@ -63,3 +68,11 @@ it.each([call('ocf:pairbeat:Volume'), script])(
     expect(outcomeOf(waiting, held, 'WFConnection Primary/Unknown UpToDate/Outdated')).toEqual([undefined, false]);
   },
 );
+
+it('reports a damaged file system as an outage that does not wait for the peer', () => {
+  const [own, alone] = [new Map([['pairbeat-damaged-disk', '1']]), 'WFConnection Primary/Unknown UpToDate/Outdated'];
+  expect(follow(call('ocf:pairbeat:Volume'), [alone], undefined, own)).toMatchObject({
+    values: { 'pairbeat-findings-disk': expect.stringMatching(/^outage: .*e2fsck/) },
+    awaitsPeerCopy: false,
+  });
+});
