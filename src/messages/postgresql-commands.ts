@@ -28,6 +28,10 @@ export const postgresqlCommandMessages = {
     what: 'The daemon or the agent host of {node} is from a release without the PostgreSQL agent.',
     advice: 'Upgrade Pairbeat on {node}, and run "systemctl restart heartbeat" there.',
   },
+  'postgresql-peer-not-lost': {
+    what: 'This node does not report {peer} as offline, so the database was not released.',
+    advice: 'Run "pairbeat resume" on the host where "pairbeat add postgresql" was typed. It restores both hosts.',
+  },
   'postgresql-busy': {
     what: 'Another "pairbeat add postgresql" is running on {node}.',
     advice: 'Wait until it has ended.',

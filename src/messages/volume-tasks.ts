@@ -59,10 +59,9 @@ export const volumeTaskMessages = {
       'Keep both disks. On {peer}, run "mount -t ext4 {device} {directory}", check the data, and start the services there. Then run "pairbeat resume --abandon".',
   },
   'volume-kept-disk-unverified': {
-    what: '{id} was not stopped cleanly on {node}, and {peer} does not report the state of its copy.',
-    meaning: 'The disk on {node} may lack the last writes, so it is not mounted, and its services stay stopped.',
+    what: '{id} stays unmounted on {node}, because only its peer can show that this disk has every write.',
     advice:
-      'Start {peer}, upgrade it if it has an older release, and run "pairbeat resume". If its copy is lost, run "mount -t ext4 {device} {directory}" on {node}, check the data, start the services, and run "pairbeat resume --abandon".',
+      'Start {peer}, and upgrade it if it has an older release. If it is lost for good, run "systemctl stop pairbeat-resume", "drbdmeta - v08 {device} internal wipe-md" and "pairbeat resume" on {node}. When that waits for the peer, press Ctrl-C, and run "pairbeat resume --abandon".',
   },
   'volume-dropped': {
     what: 'The new configuration lacks the volume {id}, so nothing was committed.',

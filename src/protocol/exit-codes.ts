@@ -227,6 +227,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'postgresql-node-unavailable': 'unavailable',
   'postgresql-node-too-old': 'not-installed',
   'postgresql-busy': 'try-again',
+  'postgresql-peer-not-lost': 'unsafe',
   'postgresql-not-installed': 'not-installed',
   'postgresql-several-clusters': 'multiple',
   'postgresql-no-such-cluster': 'no-such-object',

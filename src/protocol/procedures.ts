@@ -11,6 +11,9 @@ export const stepSerialCapability: string = 'stepserial';
 /** The record of an unfinished task, in the state directory. */
 export const taskRecordName: string = 'procedure.json';
 
+/** The note of a record that the status shows. Every user may read its text. */
+export const statusNote: string = 'status';
+
 /** This file there shows that a task has continued after a boot, and has failed. The next task removes it. */
 export const taskFailureName: string = 'procedure-failed';
 

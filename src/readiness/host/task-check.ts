@@ -1,9 +1,27 @@
 /** Reports a task, such as `pairbeat patch`, that was interrupted and that no command is continuing. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { isLocked } from '../../io/files/command-lock.ts';
-import { taskFailureName, taskRecordName } from '../../protocol/procedures.ts';
+import { orElse } from '../../io/health/kernel-files.ts';
+import { statusNote, taskFailureName, taskRecordName } from '../../protocol/procedures.ts';
 import type { Check } from '../check.ts';
+
+const parseRecord: JsonParser<{ task: string; notes: Record<string, string> }> = jsonParser({
+  type: 'object',
+  required: ['task', 'notes'],
+  properties: { task: { type: 'string' }, notes: { type: 'object', additionalProperties: { type: 'string' } } },
+});
+
+/** Returns the steps for a run that cannot continue by itself. */
+function stepsFor(path: string, self: string): string {
+  const record = parseRecord(readFileSync(path, 'utf8'));
+  if (!record.ok) return '';
+  const { task, notes } = record.value;
+  return task === 'add postgresql'
+    ? `"pairbeat add postgresql" has not finished. Start both hosts, and run "pairbeat resume" on ${self}. If the peer is lost for good, run "pairbeat resume --peer-lost" there`
+    : (notes[statusNote] ?? '');
+}
 
 export const taskCheck: Check = {
   name: 'task',
@@ -13,7 +31,8 @@ export const taskCheck: Check = {
     const isLeft = hasRecord() && !(await isLocked(runDir)) && hasRecord();
     const text = `a command that changes both hosts has not finished. Run "pairbeat resume" on ${self} to see and continue it`;
     const failed = `a command that continued after a boot has failed. On ${self}, "journalctl -u pairbeat-resume" shows why, and "pairbeat resume" clears this finding`;
-    const texts = isLeft ? [text] : existsSync(join(stateDir, taskFailureName)) ? [failed] : [];
+    const steps = (): string => orElse('', () => stepsFor(join(stateDir, taskRecordName), self));
+    const texts = isLeft ? [steps() || text] : existsSync(join(stateDir, taskFailureName)) ? [failed] : [];
     return { checked: [], findings: texts.map((one) => ({ level: 'warning', text: one })) };
   },
 };

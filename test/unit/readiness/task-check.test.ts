@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { takeLock } from '../../../src/io/files/command-lock.ts';
 import type { CheckContext } from '../../../src/readiness/check.ts';
 import { taskCheck } from '../../../src/readiness/host/task-check.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 it('reports the record of a task only while no command is performing it, and a failure after a boot', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'task-'));
@@ -20,4 +21,14 @@ it('reports the record of a task only while no command is performing it, and a f
   rmSync(join(folder, 'procedure.json'));
   writeFileSync(join(folder, 'procedure-failed'), '');
   expect(await findings()).toEqual([{ level: 'warning', text: expect.stringContaining('after a boot has failed') }]);
+});
+
+it.each([
+  [{ task: 'remove', notes: { status: 'Run this.' } }, /Run this\./],
+  [{ task: 'add postgresql', notes: {} }, /"pairbeat resume --peer-lost"/],
+])('gives the steps for the record %o', async (record, text) => {
+  const folder = temporaryDirectory();
+  writeFileSync(join(folder, 'procedure.json'), JSON.stringify(record));
+  const context = { self: 'node1', directories: { stateDir: folder, runDir: folder } } as CheckContext;
+  expect((await taskCheck.run(context)).findings).toEqual([{ level: 'warning', text: expect.stringMatching(text) }]);
 });

@@ -3,6 +3,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import type { Both } from '../init/host.ts';
 import { inOrder } from '../runner/run-procedure.ts';
+import { plainOutcome, type TaskOutcome, type TaskParts } from '../runner/run-task.ts';
 import type { Held, RecordedTask, TaskContext } from '../runner/task.ts';
 import type { TaskRecord } from '../runner/task-record.ts';
 import { checkOnline } from '../runner/wait.ts';
@@ -26,7 +27,7 @@ interface RecordedPlan {
 
 export const taskName = 'add postgresql';
 
-export const needsUndo = ({ surveys, cib }: Remains): boolean =>
+export const needsUndo = ({ surveys, cib }: { readonly surveys: readonly Survey[]; readonly cib: Cib }): boolean =>
   surveys.some(({ unfinished }) => unfinished !== undefined && !isConfigured(cib, unfinished));
 
 /** The cluster cannot lift the ban by itself, because the former agent must not start on half-changed settings. */
@@ -56,16 +57,48 @@ function isStopped(remains: Remains, { takenOver }: RecordedPlan): boolean {
   return takenOver !== undefined && needsUndo(remains) && named?.isRunning === false && isOnlyCopy;
 }
 
-/** The peer stays banned until it is restored too, so only the current copy can start. */
-async function releaseAlone(pair: Pair, context: TaskContext): Promise<Result<unknown>> {
-  const [here, there] = context.pair.nodes;
-  const [online, cib] = [await checkOnline(context.pair), await pair.readCib()];
-  const isPeerLost = !online.ok && online.problem.fields['node'] === there;
-  if (!isPeerLost || !cib.ok || !isBannedFrom(cib.value, here) || !isBannedFrom(cib.value, there)) return cib;
-  return inOrder(
-    () => pair.nodes[0]('undo', {}),
-    () => pair.changeCib((current) => withoutBanFrom(current, here)),
+async function isPeerLost({ pair }: TaskContext): Promise<boolean> {
+  const online = await checkOnline(pair);
+  return !online.ok && online.problem.fields['node'] === pair.nodes[1];
+}
+
+/** The peer stays banned until it is restored too, so only this node's copy can start. */
+const release = (pair: Pair, node: string, undoes: boolean): Promise<Result<unknown>> =>
+  inOrder(
+    async () => (undoes ? pair.nodes[0]('undo', {}) : success(undefined)),
+    () => pair.changeCib((current) => withoutBanFrom(current, node)),
   );
+
+async function releaseAlone(pair: Pair, context: TaskContext): Promise<Result<unknown>> {
+  const { nodes } = context.pair;
+  const [isLost, cib] = [await isPeerLost(context), await pair.readCib()];
+  return isLost && cib.ok && nodes.every((node) => isBannedFrom(cib.value, node)) ? release(pair, nodes[0], true) : cib;
+}
+
+/** Nothing proves that this copy is current, so the administrator decides. It needs no record, which the lost host may have had. */
+export async function undoAlone(
+  parts: TaskParts,
+  pair: Pair = runningPair(parts.pair.directories.runDir),
+): Promise<Result<TaskOutcome>> {
+  const [node, peer] = parts.pair.nodes;
+  const [survey, cib] = [await pair.nodes[0]('survey', { hints: undefined }), await pair.readCib()];
+  if (!survey.ok) return survey;
+  if (!cib.ok) return cib;
+  const isChanged = needsUndo({ surveys: [survey.value], cib: cib.value });
+  if (!isChanged && !isBannedFrom(cib.value, node))
+    return success(
+      plainOutcome('unchanged', `No interrupted "pairbeat ${taskName}" keeps a database stopped on ${node}.`),
+    );
+  if (!(await isPeerLost(parts))) return failure('postgresql-peer-not-lost', { peer });
+  const risk = `The copy on ${node} may lack the last writes of ${peer}, which must stay off.`;
+  if (parts.isDryRun) return success(plainOutcome('dry-run', `Without --dry-run, the database could start. ${risk}`));
+  if (!(await parts.confirm(`${risk} Let the database start on ${node}?`))) return failure('procedure-not-confirmed');
+  const released = await release(pair, node, isChanged);
+  if (!released.ok) return released;
+  const record = parts.records.read();
+  if (record.ok && record.value?.task === taskName) parts.records.remove();
+  const line = `The database may start on ${node} again. Check "pairbeat status". After you have replaced ${peer}, repeat "pairbeat ${taskName}".`;
+  return success(plainOutcome('done', line));
 }
 
 /** The record can only be undone, because each node keeps the log of its changes. */

@@ -2,6 +2,8 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById } from '../../../core/cib/edit.ts';
 import type { Cib, Constraint } from '../../../core/cib/model.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import { statusNote } from '../../../protocol/procedures.ts';
 import { readAttribute, withAttributeChanges } from '../../attributes.ts';
 import { isChanging } from '../../drill/plan.ts';
 import { findDefinition } from '../../resources.ts';
@@ -267,7 +269,7 @@ async function handOver(context: TaskContext, notes: Notes, removal: Removal): P
   const startNamed = (name: string): Promise<Result<unknown>> =>
     startUnit(context, notes, unitsIn(removal).find(({ unit }) => unit === name)!);
   // Neither host needs the other, which has either the bans or no resources.
-  return onBoth(pair, hostSteps, async (_, node) => {
+  const result = await onBoth(pair, hostSteps, async (_, node) => {
     const services = servicesOn(notes, removal, node);
     if (services.ids.length === 0) return success(undefined);
     const start = (): Promise<Result<unknown>> => startReleased(pair, node, services, startNamed);
@@ -275,6 +277,11 @@ async function handOver(context: TaskContext, notes: Notes, removal: Removal): P
     // A second attempt waits for a host that was lost during the first.
     return started.ok || started.problem.code !== 'procedure-node-unavailable' ? started : start();
   });
+  // Only the administrator can decide on such a disk, and nobody sees the output of an unattended run.
+  const isUndecided = !result.ok && result.problem.code.startsWith('volume-kept-disk-');
+  if (isUndecided || (result.ok && notes.get(statusNote)))
+    notes.set(statusNote, result.ok ? '' : describeWithAdvice(result.problem));
+  return result;
 }
 
 export function removalSteps(removal: Removal, context: TaskContext): TaskStep[] {

@@ -11,6 +11,13 @@ export const resume: TaskCommand<ResumeFlags> = {
     command
       .option('--undo', 'undo its steps instead')
       .addOption(new Option('--abandon', 'forget it, and leave the hosts as they are').conflicts('undo'))
+      .addOption(
+        new Option('--peer-lost', 'undo an interrupted "add postgresql" on this host alone').conflicts([
+          'undo',
+          'abandon',
+          'atBoot',
+        ]),
+      )
       .option(
         '--at-boot',
         'ask nothing, and continue only a run of the last hour, or one that keeps a service stopped',

@@ -26,6 +26,7 @@ import type { TaskCall } from './task-command.ts';
 export interface ResumeFlags {
   readonly undo?: boolean;
   readonly abandon?: boolean;
+  readonly peerLost?: boolean;
   readonly atBoot?: boolean;
 }
 
@@ -69,6 +70,7 @@ async function attempt(call: TaskCall<ResumeFlags>, hasDied = false): Promise<At
   const result = await withTaskParts(
     flags.atBoot ? { ...call, flags: { ...flags, yes: true } } : call,
     async (parts) => {
+      if (flags.peerLost) return (await import('../../../admin/procedures/postgresql/interrupted.ts')).undoAlone(parts);
       const [node] = parts.pair.nodes;
       const record = parts.records.read();
       if (!record.ok) return flags.abandon ? abandon(parts) : record;

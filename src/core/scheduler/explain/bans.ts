@@ -59,7 +59,7 @@ function locationAccount(cluster: ClusterState, ban: ScoreEntry, whyAbsent: WhyA
   }
   if (id.startsWith('pairbeat-add-postgresql-stop-')) {
     const advice =
-      '"pairbeat add postgresql" has set this constraint, and the copy there may be outdated or half changed. If that command has ended, start both hosts, and run "pairbeat resume" where it was typed.';
+      '"pairbeat add postgresql" has set this constraint, and the copy there may be outdated or half changed. If that command has ended, start both hosts, and run "pairbeat resume" where it was typed. If a host is lost for good, run "pairbeat resume --peer-lost" on the other.';
     return { steps: [], root, advice };
   }
   const rules = locationsIn(cluster.cib).find((constraint) => constraint.id === id)?.rules ?? [];

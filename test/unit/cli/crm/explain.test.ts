@@ -293,7 +293,7 @@ it.each<[string, Parameters<typeof why>, RegExp, RegExp?]>([
     'an interrupted "pairbeat add postgresql" bans it',
     [['location pairbeat-add-postgresql-stop-alpha vip -inf: alpha'], ['beta down']],
     /pairbeat-add-postgresql-stop-alpha forbids/,
-    /start both hosts.*"pairbeat resume"/s,
+    /start both hosts.*"pairbeat resume".*--peer-lost/s,
   ],
   [
     'the promotion has to be with a stopped resource',

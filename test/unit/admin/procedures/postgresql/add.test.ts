@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type AddParts, addPostgresql } from '../../../../../src/admin/procedures/postgresql/add.ts';
 import { databasesIn } from '../../../../../src/admin/procedures/postgresql/configured.ts';
-import { interruptedRun } from '../../../../../src/admin/procedures/postgresql/interrupted.ts';
+import { interruptedRun, undoAlone } from '../../../../../src/admin/procedures/postgresql/interrupted.ts';
 import type { Cluster, Survey } from '../../../../../src/admin/procedures/postgresql/node/steps.ts';
 import type { AskNode, Pair } from '../../../../../src/admin/procedures/postgresql/pair.ts';
 import type { AddRequest } from '../../../../../src/admin/procedures/postgresql/plan.ts';
@@ -104,8 +104,16 @@ class FakePair {
     this.changes.length = 0;
   }
 
+  #taskParts(): TaskParts {
+    return { ...this.#parts(), pair: { ...this.#pair(), nodes: ['node1', 'node2'] } } as unknown as TaskParts;
+  }
+
+  undoAlone(): Promise<unknown> {
+    return undoAlone(this.#taskParts(), this.#pair());
+  }
+
   async resume(): Promise<{ isHeld: unknown; result: unknown }> {
-    const parts = { ...this.#parts(), pair: { ...this.#pair(), nodes: ['node1', 'node2'] } } as unknown as TaskParts;
+    const parts = this.#taskParts();
     const task = interruptedRun(() => this.#pair());
     return { isHeld: await isServiceHeld(task, this.record!, parts), result: await resumeTask(task, false, parts) };
   }
@@ -415,6 +423,26 @@ describe.each(['pgsql', 'pgsqlms'])('a conversion from %s', (type) => {
     const pair = Object.assign(await killedAt('commit', commit, { promotes: commit === 1 }), { isPeerDead: true });
     expect(await pair.resume()).toMatchObject({ isHeld: true, result: { ok: false } });
     expect([pair.changes, bansOf(pair)]).toEqual([[], ['node1', 'node2']]);
+  });
+
+  it.each([
+    ['restores this node', 1, ['undo 1', 'commit']],
+    ['keeps the settings of the new agent', 3, ['commit']],
+  ])('%s, and lifts only its ban, once the peer is declared lost', async (_, commit, changes) => {
+    const pair = Object.assign(await killedAt('commit', commit, { promotes: commit === 1 }), { isPeerDead: true });
+    expect(await pair.undoAlone()).toMatchObject({ value: { outcome: 'done' } });
+    expect([pair.changes, bansOf(pair), pair.record]).toEqual([changes, ['node2'], undefined]);
+  });
+
+  it.each<[string, Partial<FakePair>]>([
+    ['the peer is online', { isPeerDead: false }],
+    ['the answer is no', { options: { confirm: async () => false } }],
+    ['it is a dry run', { options: { isDryRun: true } }],
+    ['nothing was interrupted', { cib, here: {} }],
+  ])('does not continue without the peer if %s', async (_, differences) => {
+    const pair = Object.assign(await killedAt('commit'), { isPeerDead: true }, differences);
+    await pair.undoAlone();
+    expect([pair.changes, pair.record?.task]).toEqual([[], 'add postgresql']);
   });
 
   it('changes nothing unattended once the ban is gone', async () => {

@@ -351,6 +351,20 @@ colocation with-data inf: service data-clone:Promoted
 order after-data Mandatory: data-clone:promote service:start
 `;
 
+  it('leaves the steps for the status while the kept disk is not verified', async () => {
+    const pair = await FakePair.with(volume.replace(/^(colocation|order) .*\n/gm, ''));
+    const device = '/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_drive-scsi1-part1';
+    const fields = { id: 'data', node: 'database-node1', peer: 'database-node2', device };
+    pair.onCall = (step) => (step === 'mountAlone' ? failure('volume-kept-disk-unverified', fields) : undefined);
+    await remove(pair, 'data');
+    expect(pair.runs.record!.notes['status']).toContain(`"drbdmeta - v08 ${device} internal wipe-md"`);
+    // The status shows no more of a finding.
+    expect(pair.runs.record!.notes['status']!.length).toBeLessThan(500);
+    pair.onCall = () => undefined;
+    await pair.runs.cutPower(removeResource, { name: 'data' }, 2);
+    expect(pair.runs.record!.notes['status']).toBe('');
+  });
+
   it('is refused while a resource needs it', async () => {
     expect(await remove(await FakePair.with(volume), '/srv/data/')).toMatchObject({
       problem: { code: 'remove-storage-in-use', fields: { id: 'data' } },
