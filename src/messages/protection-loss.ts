@@ -14,7 +14,7 @@ export const protectionLossMessages: MessageTable = {
     values: { when },
   },
   'last-protection-dropped': {
-    what: 'This change would take the last protection from {id}, and after the loss of a host the volume {id} would hold all writes.',
+    what: 'This change would take the last protection from {id}, and after the loss of a host the volume {id} would hold all writes[. The files have lost a line {line}].',
     meaning: 'Nothing could confirm that a lost host is off.',
     advice:
       'Add another protection first: "pairbeat add fencing", or "pairbeat witness add" with --watchdog. To accept the risk, {force}.',

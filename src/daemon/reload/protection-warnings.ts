@@ -1,5 +1,5 @@
 /** Warns, in the answer and in the log, of a reload or a restart in place that lowers the protection of the pair. */
-import type { Result } from '../../core/base/result.ts';
+import { failure, type Result } from '../../core/base/result.ts';
 import { enabledFencing } from '../../core/config/check/protection.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { reloadableConfiguration } from '../../core/config/configuration-changes.ts';
@@ -19,7 +19,16 @@ export function checkReloadKeepsProtection(
 ): Result<void> {
   const safeguards = (one: Configuration): Safeguards =>
     safeguardsOf(one, enabledFencing(one), pairLacksWatchdog(lease));
-  return checkProtectionKept(agentsOf(after), safeguards(before), safeguards(after), 'reload');
+  const [had, has] = [safeguards(before), safeguards(after)];
+  const kept = checkProtectionKept(agentsOf(after), had, has, 'reload');
+  if (kept.ok) return kept;
+  const lines = [
+    ...(['witness', 'watchdog'] as const).flatMap((name) => (before[name] && !after[name] ? `"${name}"` : [])),
+    ...((had.fencesPeer && !has.fencesPeer) || (had.peerFences && !has.peerFences)
+      ? ['"stonith_host" or "stonith"']
+      : []),
+  ];
+  return failure(kept.problem.code, { ...kept.problem.fields, ...(lines[0] && { line: lines.join(', and a line ') }) });
 }
 
 export function warnOfLowerProtection(

@@ -8,6 +8,7 @@ import {
   checkReloadKeepsProtection,
   warnOfLowerProtection,
 } from '../../../../src/daemon/reload/protection-warnings.ts';
+import { describeWithAdvice } from '../../../../src/messages/catalogue.ts';
 import { baseHaCf, parse } from '../../core/config/parsing.ts';
 
 /** `parts` names what the pair has besides an address. */
@@ -58,16 +59,17 @@ it.each([
 });
 
 it.each([
-  ['witness watchdog', 'watchdog', false],
-  ['witness watchdog', 'witness', false],
-  ['device', '', false],
-  ['witness watchdog', 'device', true],
-  ['witness watchdog device', 'witness watchdog', true],
-  ['witness', '', true],
-])('judges a reload from "%s" to "%s" beside a volume', (before, after, isAllowed) => {
+  ['witness watchdog', 'watchdog', '"witness"'],
+  ['witness watchdog', 'witness', '"watchdog"'],
+  ['device', '', '"stonith_host" or "stonith"'],
+  ['witness watchdog', 'device', undefined],
+  ['witness watchdog device', 'witness watchdog', undefined],
+  ['witness', '', undefined],
+])('judges a reload from "%s" to "%s" beside a volume', (before, after, line) => {
   const resources = [{ written: 'data', kind: 'call', type: 'ocf:pairbeat:Volume', args: [] }];
   const withVolume = (parts: string) => ({ ...pairWith(parts), groups: [{ key: 'data:0', resources }] }) as never;
   const engine = { lease: createLease() };
-  expect(checkReloadKeepsProtection(engine, withVolume(before), withVolume(after)).ok).toBe(isAllowed);
+  const kept = checkReloadKeepsProtection(engine, withVolume(before), withVolume(after));
+  expect(kept.ok || describeWithAdvice(kept.problem)).toEqual(line ? expect.stringContaining(`a line ${line}.`) : true);
   expect(checkReloadKeepsProtection(engine, pairWith(before), pairWith(after)).ok).toBe(true);
 });
