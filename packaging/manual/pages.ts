@@ -84,7 +84,7 @@ export const manualPages: readonly ManualPage[] = [
     names: ['pairbeat'],
     section: 8,
     summary: 'watch, check and operate a pair of nodes',
-    synopsis: ['pairbeat SUBCOMMAND [options]', 'pairbeat help SUBCOMMAND [ACTION]'],
+    synopsis: ['pairbeat SUBCOMMAND [options]', 'pairbeat help SUBCOMMAND [ACTION] | --all | topics | TOPIC | WORD...'],
     reference: commands('pairbeat'),
     exitStatus: "pairbeat (Pacemaker's crm_exit_t)",
     files: configuration,

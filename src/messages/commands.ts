@@ -118,6 +118,11 @@ export const commandMessages = {
     advice:
       'Give a problem code, a log line in quotes, or fewer words. To learn why a resource runs where it does, run "pairbeat status", or in crm mode "crm explain RESOURCE".',
   },
+  'manual-missing': {
+    what: 'The manual in {folder} cannot be read: {error}.',
+    meaning: 'Some minimal systems leave out /usr/share/doc when they install a package.',
+    advice: 'Install Pairbeat again with its documentation. "pairbeat help --all" lists the commands without it.',
+  },
   'no-split': { what: 'There is no SPLIT to acknowledge.' },
   'option-not-built': { what: '{reason}.' },
   'no-peer-configured': {

@@ -390,6 +390,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'no-such-group': 'no-such-object',
   'crm-runs-everywhere': 'no-such-object',
   'explain-nothing': 'no-such-object',
+  'manual-missing': 'no-input',
   'no-split': 'no-such-object',
   'not-unmanaged': 'no-such-object',
   'ra-unknown': 'no-such-object',

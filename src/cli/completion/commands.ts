@@ -106,7 +106,12 @@ function pairbeatCompletion(program: Command, actionsOf: ActionWords): Completed
     names: [],
     subcommands: [
       ...subcommands,
-      { word: 'help', meaning: 'show the help of a subcommand', words: names, names: [] },
+      {
+        word: 'help',
+        meaning: 'show the help of a subcommand, or the manual',
+        words: [...names, ...plain('topics --all --search')],
+        names: [],
+      },
       { word: '--help', words: [], names: [] },
       { word: '--version', words: [], names: [] },
     ],

@@ -1,5 +1,9 @@
-/** The text of `pairbeat --help`: examples, and then the subcommands by task. It fits in 80 columns. */
+/**
+ * The lists of subcommands, in 80 columns. `pairbeat --help` has those of daily life, in 24 lines. `pairbeat help --all`
+ * has examples, and then all subcommands by task.
+ */
 import type { Command } from 'commander';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
 
 const tasks = {
   'Set up': [
@@ -79,6 +83,28 @@ export const subcommandNames: readonly SubcommandName[] = Object.values(tasks)
   .flat()
   .map(({ name }) => name);
 
+const daily: readonly SubcommandName[] = [
+  'init',
+  'add',
+  'remove',
+  'witness',
+  'status',
+  'move',
+  'standby',
+  'online',
+  'maintenance',
+  'patch',
+  'cleanup',
+  'volume',
+  'files',
+  'readiness',
+  'rehearse',
+  'drill',
+  'timeline',
+  'explain',
+  'report',
+];
+
 const head = `Usage: pairbeat COMMAND [options]
 
 Examples:
@@ -98,7 +124,7 @@ const tail = `Options:
 
 Other programs: heartbeat (the daemon), crm (the shell of crm mode), and
 Heartbeat's hb_standby, hb_takeover and cl_status.
-See "man pairbeat", or commands.md and exit-codes.md in docs/reference.
+See "pairbeat help topics", "man pairbeat" and docs/reference/exit-codes.md.
 `;
 
 /** Adds `--version` and `--help`. */
@@ -108,9 +134,26 @@ export function addOverview(program: Command, version: string): void {
 }
 
 function overviewText(): string {
-  const sections = Object.entries(tasks).map(
-    ([task, commands]) =>
-      `${task}:\n${commands.map(({ name, summary }) => `  ${name.padEnd(18)} ${summary}\n`).join('')}`,
-  );
+  const commands = Object.values(tasks)
+    .flat()
+    .filter(({ name }) => daily.includes(name));
+  return `Usage: pairbeat COMMAND [options], or pairbeat --version
+
+${listOf(commands, 12)}
+"pairbeat help --all" lists all commands; "pairbeat help COMMAND" explains one.
+"pairbeat help topics" lists the manual; "pairbeat help WORD..." searches it.
+`;
+}
+
+export function allCommandsText(): string {
+  const sections = Object.entries(tasks).map(([task, commands]) => `${task}:\n${listOf(commands, 18)}`);
   return [head, ...sections, tail].join('\n');
+}
+
+const listOf = (commands: readonly { readonly name: string; readonly summary: string }[], width: number): string =>
+  commands.map(({ name, summary }) => `  ${name.padEnd(width)} ${summary}\n`).join('');
+
+export function unknownCommand(word: string): string {
+  const nearest = nearestWord(word, subcommandNames);
+  return `Unknown command '${word}'${nearest === undefined ? '.' : ` (Did you mean ${nearest}?)`}`;
 }

@@ -78,9 +78,14 @@ export async function runPairbeat(
   terminal: Terminal,
   services: PairbeatServices,
 ): Promise<number> {
-  // commander would drop the action from `help COMMAND ACTION`.
-  if (argv[0] === 'help' && argv.length > 2 && subcommandNames.some((name) => name === argv[1]))
-    return runPairbeat([...argv.slice(1), '--help'], terminal, services);
+  if (argv[0] === 'help' && argv.length > 1) {
+    if (!subcommandNames.some((name) => name === argv[1])) {
+      const { addHelp } = await import('./support/help.ts');
+      return runProgram(argv, terminal, (program, finish) => addHelp(program, { terminal, finish }));
+    }
+    // commander would drop the action from `help COMMAND ACTION`.
+    if (argv.length > 2) return runPairbeat([...argv.slice(1), '--help'], terminal, services);
+  }
   const adders = new Set(await Promise.all(neededFor(argv).map((name) => loaders[name]())));
   return runProgram(argv, terminal, (program, finish) => {
     const session: Session = { terminal, services, finish };

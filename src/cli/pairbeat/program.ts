@@ -4,10 +4,10 @@
  */
 
 import { Command, CommanderError } from 'commander';
-import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { fail, warn } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
+import { unknownCommand } from './overview.ts';
 
 /** Registers subcommands. The one that runs passes its exit code to `finish`. */
 export type AddCommands = (program: Command, finish: (code: number) => void) => void;
@@ -28,21 +28,13 @@ export async function runProgram(argv: readonly string[], terminal: Terminal, ad
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return exitCodes.ok;
     const reason =
-      error.code === 'commander.help' ? unknownSubject(program, argv) : error.message.replace(/^error: /, '');
+      error.code === 'commander.help' ? unknownCommand(argv[1] ?? '') : error.message.replace(/^error: /, '');
     const request = `pairbeat ${argv.find((word) => !word.startsWith('-')) ?? ''}`.trim();
     return fail(
       { request, json: argv.includes('--json'), terminal },
       { code: 'usage', fields: { reason: sentence(reason) } },
     );
   }
-}
-
-/** Returns the error for `pairbeat help WORD` if WORD is not a subcommand. */
-function unknownSubject(program: Command, argv: readonly string[]): string {
-  const words = program.commands.map((command) => command.name());
-  const subject = argv[1] ?? '';
-  const nearest = nearestWord(subject, words);
-  return `Unknown command '${subject}'${nearest === undefined ? '' : ` (Did you mean ${nearest}?)`}`;
 }
 
 function programFor(terminal: Terminal, add: AddCommands, finish: (code: number) => void): Command {

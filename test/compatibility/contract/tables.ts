@@ -85,8 +85,9 @@ async function pairbeatCommands(checkout: Checkout): Promise<Fact[]> {
   type Module = typeof import('../../../src/cli/pairbeat/pairbeat.ts');
   const { runPairbeat } = await load<Module>(checkout, 'cli/pairbeat/pairbeat', 'tools/pairbeat/pairbeat');
   const services = { version: '0' } as PairbeatServices;
-  const help = async (...words: string[]): Promise<string> =>
-    (await run((terminal) => runPairbeat!([...words, '--help'], terminal, services), { columns: 1000 })).out;
+  const output = async (...argv: string[]): Promise<string> =>
+    (await run((terminal) => runPairbeat!(argv, terminal, services), { columns: 1000 })).out;
+  const help = (...words: string[]): Promise<string> => output(...words, '--help');
   const flagsIn = (text: string): string[] =>
     [...text.matchAll(/^ {2}(?:(-\w), )?(--[\w-]+)(?: ([<[]))?(.*)/gm)].flatMap(
       ([, short, long = '', mark, rest = '']) => [
@@ -97,7 +98,9 @@ async function pairbeatCommands(checkout: Checkout): Promise<Fact[]> {
         ),
       ],
     );
-  const overview = await help();
+  // Up to release 1.2, `--help` listed every subcommand.
+  const short = await help();
+  const overview = short.includes('help --all') ? await output('help', '--all') : short;
   const names = captures(overview, /^ {2}([a-z][a-z-]+) (?:\[options\]| )/gm);
   const facts = factsOf('command pairbeat', [...names, ...flagsIn(overview)]);
   for (const name of names) facts.push(...factsOf(`command pairbeat ${name}`, flagsIn(await help(name))));

@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import { subcommandNames } from '../../../../src/cli/pairbeat/overview.ts';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
 import { run } from '../run-command.ts';
@@ -12,8 +13,11 @@ const pairbeat = (line: string) =>
 
 it('prints the overview and the version without importing a subcommand', async () => {
   const { out } = await pairbeat('--help');
-  expect(out).toMatch(/^Usage: .*\n\nExamples:\n +pairbeat init /);
-  expect(out.split('\n').filter((line) => line.length > 80)).toEqual([]);
+  expect(out).toMatch(/^ {2}status .*"pairbeat help --all"/ms);
+  expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
+  const { out: all } = await pairbeat('help --all');
+  expect([...all.matchAll(/^ {2}([a-z][a-z-]+) /gm)].map(([, name]) => name)).toEqual(subcommandNames);
+  expect(`${out}${all}`.split('\n').filter((line) => line.length > 80)).toEqual([]);
   expect(await pairbeat('help')).toMatchObject({ code: 0, out });
   expect(await pairbeat('--version')).toMatchObject({ code: 0, out: '7\n' });
 });

@@ -198,6 +198,7 @@ describe('every subcommand', () => {
   it('has help', async () =>
     golden('pairbeat-help', [
       '',
+      'help --all',
       '--version',
       'status --help',
       'check --help',
@@ -518,7 +519,7 @@ it('pairbeat observe explains why it cannot capture', async () =>
   golden('observe-refused', ['observe', 'observe --json', 'observe --seconds 0']));
 
 it('finds each command by the name under which the help has it', async () => {
-  const { out: help } = await pairbeat('--help');
+  const { out: help } = await pairbeat('help --all');
   const names = [...help.matchAll(/^ {2}([a-z][a-z-]+) /gm)].map(([, name]) => name!);
   expect(names).toEqual(expect.arrayContaining(['status', 'unmanage', 'manage', 'remove-address', 'completion']));
   for (const name of names.filter((one) => one !== 'help'))
