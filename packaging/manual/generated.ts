@@ -8,6 +8,7 @@ export const generatedPages: Readonly<Record<string, () => Promise<string>>> = {
   'docs/reference/agents.md': async () => (await import('../../resource-agents/reference.ts')).agentReference(),
   'docs/reference/cluster-options.md': async () =>
     (await import('../../src/protocol/option-reference.ts')).clusterOptionsReference(),
+  'docs/reference/commands.md': async () => (await import('./commands-reference.ts')).commandsReference(),
   'docs/reference/crm-commands.md': async () =>
     (await import('../../src/cli/pacemaker/crm-commands-reference.ts')).crmCommandsReference(),
   'docs/reference/differences.md': async () =>

@@ -86,12 +86,12 @@ export const controlMessages = {
   },
   'request-malformed': {
     what: 'The request is not {expected}.',
-    advice: 'docs/reference/commands.md describes the protocol.',
+    advice: 'docs/internals/socket-protocol.md describes the protocol.',
   },
   'unknown-verb': { what: 'The daemon does not know the verb {verb}.', advice: 'The known verbs are: {known}.' },
   'invalid-arguments': {
     what: 'The arguments of {verb} are not valid: {reason}.',
-    advice: 'docs/reference/commands.md lists the arguments of each verb.',
+    advice: 'docs/internals/socket-protocol.md lists the arguments of each verb.',
   },
   'frame-oversized': {
     what: 'A message on the control socket is longer than {limit} bytes.',

@@ -1,20 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { commandsReference, subcommandHelp, subcommands } from '../../../packaging/manual/commands-reference.ts';
+import { helpMarkdown } from '../../../packaging/manual/help-markdown.ts';
 import { clStatusUsage } from '../../../src/cli/heartbeat/cl-status-text.ts';
 import { heartbeatUsage } from '../../../src/cli/heartbeat/daemon/heartbeat-options.ts';
-import { runPairbeat } from '../../../src/cli/pairbeat/pairbeat.ts';
 import { defaultLimits } from '../../../src/daemon/control/limits.ts';
 import { argumentSchemas } from '../../../src/protocol/schemas.ts';
 import { controlSockets } from '../../../src/protocol/sockets.ts';
 import { verbs } from '../../../src/protocol/verbs.ts';
-import { run } from './run-command.ts';
 
-const page = readFileSync(join(import.meta.dirname, '../../../docs/reference/commands.md'), 'utf8');
+const page = await commandsReference();
+const protocol = readFileSync(join(import.meta.dirname, '../../../docs/internals/socket-protocol.md'), 'utf8');
 
 it('lists every verb with its rights and arguments', () => {
   for (const [verb, { rights }] of Object.entries(verbs)) {
-    const row = page.split('\n').find((line) => line.startsWith(`| \`${verb}\` | ${rights} |`));
+    const row = protocol.split('\n').find((line) => line.startsWith(`| \`${verb}\` | ${rights} |`));
     expect(row, `a row for ${verb}`).toBeDefined();
     const { properties } = argumentSchemas[verb as keyof typeof verbs];
     for (const name of Object.keys(properties)) expect(row).toMatch(new RegExp(`\`${name}\`|as \`standby\``));
@@ -34,22 +35,42 @@ it('states the modes of the sockets and the limits', () => {
 
 it('has every option of heartbeat and every sub-command of cl_status', () => {
   for (const [, option] of heartbeatUsage.matchAll(/^ {2}(-[a-zA-Z]) /gm)) expect(page).toContain(`| \`${option}\``);
-  for (const [, name] of clStatusUsage.matchAll(/^ {2}([a-z]+) /gm)) expect(page).toContain(`\`${name}\``);
+  for (const [, name] of clStatusUsage.matchAll(/^ {2}([a-z]+) /gm))
+    expect(page).toMatch(new RegExp(`^\\| \`${name}\\b`, 'm'));
 });
 
-it('has a section for every subcommand of pairbeat, with its options and an example', async () => {
-  const services = { version: '0' } as Parameters<typeof runPairbeat>[2];
-  const help = async (...argv: string[]) =>
-    (await run((terminal) => runPairbeat(argv, terminal, services), { columns: 200 })).out;
-  const subcommands = [...(await help('--help')).matchAll(/^ {2}([a-z][a-z-]+) /gm)]
-    .map((match) => match[1] ?? '')
-    .filter((name) => name !== 'help');
-  expect(subcommands.length).toBeGreaterThan(7);
-  for (const name of subcommands) {
-    const section = page.split(/^#+ /m).find((part) => part.startsWith(`pairbeat ${name}\n`)) ?? '';
-    expect(section, `an example of ${name}`).toMatch(new RegExp(`^ {4}.*pairbeat ${name}\\b`, 'm'));
-    for (const [, option] of (await help(name, '--help')).matchAll(/^ {2}(--[a-z-]+)/gm)) {
-      if (!['--json', '--ha-dir', '--run-dir', '--help'].includes(option ?? '')) expect(section).toContain(option);
-    }
+it('has a section for every subcommand of pairbeat, with its options', async () => {
+  expect(subcommands).toEqual(expect.arrayContaining(['status', 'add', 'add volume', 'remove web', 'help']));
+  // The help of `add` repeats the options of `add postgresql`.
+  for (const name of subcommands.filter((one) => one !== 'add')) {
+    const section = page.split(/^#+ /m).find((part) => part.startsWith(`pairbeat ${name}\n`));
+    expect(section).toContain(`\n    pairbeat ${name} `);
+    for (const [, flags] of (await subcommandHelp(name)).matchAll(/^ {2}(-.*?) {2}/gm))
+      if (!/^(--json|--ha-dir|--run-dir|-h,)/.test(flags!))
+        expect(section).toContain(`| \`${flags!.replaceAll('|', '\\|')}\` |`);
   }
+});
+
+it('states which subcommands lack a common option', () => {
+  expect(page).toContain('Every subcommand accepts `--json`.');
+  expect(page).toMatch(/accepts `--run-dir`, except [^.]*`web-user`/);
+  expect(page).not.toMatch(/accepts `--(ha|run)-dir`, except [^.]*`status`/);
+});
+
+it('puts the rules of a subcommand below its help, and refuses rules for an unknown one', async () => {
+  const source = (name: string): string => `# Commands\n\n## pairbeat\n\n### pairbeat ${name}\n\nA rule.\n`;
+  expect(await commandsReference(source('move'))).toMatch(/ {4}pairbeat move .*\n\nA rule\.\n\n### pairbeat standby/);
+  await expect(commandsReference(source('mvoe'))).rejects.toThrow('"pairbeat mvoe"');
+});
+
+it('turns the columns of a help into a table', () => {
+  const help =
+    'Usage: x [a|b]\n       x -h\n\ndo <it>\n\nOptions:\n  -a <b|c>  one\n            two\n\nExamples:\n  x a\n';
+  expect(helpMarkdown(help).split('\n\n')).toEqual([
+    '    x [a|b]\n    x -h',
+    'Do \\<it\\>.',
+    '| Option | Meaning |\n|---|---|\n| `-a <b\\|c>` | one two |',
+    'For example:',
+    '    x a',
+  ]);
 });

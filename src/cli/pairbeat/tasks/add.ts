@@ -22,6 +22,8 @@ const kinds: Readonly<Record<string, TaskCommand>> = {
   fencing: addFencing,
 };
 
+export const addedKinds: readonly string[] = Object.keys(kinds);
+
 /** Release 1.1.0 lists these in `pairbeat add --help`. */
 function postgresqlOptions(): string {
   const command = withAllOptions(new Command(), { postgresql: addPostgresql });

@@ -16,6 +16,8 @@ const kinds: Readonly<Record<string, TaskCommand>> = {
   fencing: removeFencing,
 };
 
+export const removedKinds: readonly string[] = Object.keys(kinds);
+
 const removeResource: TaskCommand<{ readonly all?: boolean }> = {
   name: 'remove',
   summary: 'give a service or database back to systemd on one host, remove an address or group, or dissolve the pair',
