@@ -92,6 +92,7 @@ const childProcessUsers: Readonly<Record<string, string>> = {
   'src/io/ping/ping-command.ts': 'the real-time daemon must not stall to load a library',
   'src/io/planner/planner.ts': 'the planner as a co-process',
   'src/readiness/program.ts': 'loading a library would cost more than the checks',
+  'src/readiness/resident.ts': 'the resident process outlives the program',
   'src/readiness/sandbox/sandbox.ts': 'loading a library would cost more than the checks',
   'src/readiness/sandbox/inside.ts': 'the child outlives the program, which becomes systemd',
   'src/readiness/ports/saved-firewall.ts': 'a process that holds a private network namespace',
