@@ -51,6 +51,7 @@ import { createStartStop, type StartStop } from './hooks/start-stop.ts';
 import { withDebugTrace } from './journal/debug-trace.ts';
 import type { NodeParts } from './node-parts.ts';
 import { pidFilesOf } from './pid-files.ts';
+import { isTakeoverNear } from './readiness/late-peer.ts';
 import { nodeReadiness } from './readiness/node-readiness.ts';
 import type { Readiness } from './readiness/readiness.ts';
 import { type ChangeKeysOptions, changeKeys } from './reload/change-keys.ts';
@@ -291,7 +292,10 @@ export class NodeComponents {
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
       clusterEventAtOnce: (event) => this.#hostCache.onClusterEvent(event),
       clusterEvent: (event) => this.#hooks.onClusterEvent(event),
-      keepaliveSent: () => this.supervision.keepaliveSent(),
+      keepaliveSent: () => {
+        this.supervision.keepaliveSent();
+        if (isTakeoverNear(parts.engine, parts.clock.nowUs())) endSandboxes(parts.directories.runDir);
+      },
       exit: lifeCycle.leave,
       fault: lifeCycle.fault,
     });
