@@ -61,7 +61,7 @@ export function stepsOn(site: AnySite, rounds: number, words: readonly string[])
       await both((host) =>
         shell(
           host,
-          `mkdir /run/old-var; mount --bind /var /run/old-var
+          `mkdir /run/old-var; mount --bind --make-private /var /run/old-var
            for f in /var /var/log /srv; do mkdir -p $f; mount -t tmpfs -o mode=755 tmpfs $f; done
            cp -a /run/old-var/. /var; umount /run/old-var`,
         ),
