@@ -61,9 +61,9 @@ export function stepsOn(site: AnySite, rounds: number, words: readonly string[])
       await both((host) =>
         shell(
           host,
-          `mkdir /run/old-var; mount --bind --make-private /var /run/old-var
+          `systemctl is-system-running --wait || true; mkdir /run/old-var; mount --bind --make-private /var /run/old-var
            for f in /var /var/log /srv; do mkdir -p $f; mount -t tmpfs -o mode=755 tmpfs $f; done
-           cp -a /run/old-var/. /var; umount /run/old-var`,
+           cp -a /run/old-var/. /var; umount /run/old-var; systemctl restart systemd-journald`,
         ),
       );
       await initPair(site, '--deadtime', '10');
