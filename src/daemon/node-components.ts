@@ -13,6 +13,7 @@ import type { NodeState } from '../core/node/state.ts';
 import { syncCapability } from '../core/transport/codec/history-message.ts';
 import { hasSystemd } from '../io/agents/unit-drop-in.ts';
 import { createDurableFiles } from '../io/files/durable-file.ts';
+import { timerStamps } from '../io/files/timer-stamps.ts';
 import { endSandboxes } from '../io/process/sandbox-permit.ts';
 import { readLoadAverage } from '../io/system/load.ts';
 import { withoutStartTimeout } from '../io/system/notify.ts';
@@ -64,6 +65,7 @@ import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
 import { markedIfDeleted } from './units/deleted-stop.ts';
 import { ManagedUnits } from './units/managed-units.ts';
+import { TimerRuns } from './units/timer-runs.ts';
 import { unitPrograms } from './units/unit-programs.ts';
 import { productVersion } from './version.ts';
 import { createNodeWatchdog, type NodeWatchdog } from './watchdog/node-watchdog.ts';
@@ -91,6 +93,7 @@ export class NodeComponents {
   readonly hostWatch: HostWatch;
   readonly notifier: Notifier;
   readonly requests: Requests;
+  readonly timerRuns: TimerRuns;
   /** Runs the optional script `resource.d/startstop` before and after the daemon's start and stop. */
   readonly startStop: StartStop;
   /** Heartbeat's file `hostcache`, with the weight and site of each node. */
@@ -251,7 +254,9 @@ export class NodeComponents {
         run: (operation) => {
           if (['start', 'stop', 'promote', 'demote'].includes(operation.action)) endSandboxes(parts.directories.runDir);
           this.units?.beforeOperation(operation);
-          parts.host.run(markedIfDeleted(parts.engine.node, operation));
+          const marked = markedIfDeleted(parts.engine.node, operation);
+          this.timerRuns.beforeOperation(marked);
+          parts.host.run(marked);
           this.requests.monitor.beforeOperation(operation);
         },
       },
@@ -264,6 +269,7 @@ export class NodeComponents {
           if (!activity.afterStep(parts.engine)) return;
           writePairFacts?.(parts.engine.node);
           this.units?.afterStep();
+          this.timerRuns.afterStep();
           parts.crm?.afterStep();
           this.notifier.afterStep();
         },
@@ -344,6 +350,15 @@ export class NodeComponents {
       programs: servicePrograms(parts.host, parts.directories.runDir),
       model: () => this.status().cluster,
       setChecks: (checks) => this.checks.setBuiltIn(checks),
+    });
+    this.timerRuns = new TimerRuns({
+      node: () => parts.engine.node,
+      stamps: timerStamps(),
+      programs: servicePrograms(parts.host, parts.directories.runDir),
+      publish: (name, value) => void this.driver.command({ verb: 'attribute', name, value, isHidden: true }, 'a check'),
+      activity,
+      wallMs: Date.now,
+      log: parts.log,
     });
     this.hostEvents = createAgentHostEvents((event) => this.driver.feed(event), parts.clock);
     this.networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.driver });

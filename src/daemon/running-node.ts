@@ -94,6 +94,7 @@ export class RunningNode {
     this.#booted = true;
     components.checks.update();
     components.requests.begin();
+    components.timerRuns.begin();
     components.notifier.begin(connected.value.inventory.map(({ group }) => group));
     components.notifier.afterStep();
     // The agent host's reports were queued until the boot, and are delivered now.
@@ -160,6 +161,7 @@ export class RunningNode {
     const { host, network } = this.#parts;
     notifyServiceManager('STOPPING=1');
     components.requests.close();
+    components.timerRuns.close();
     components.checks.close();
     components.hostWatch.close();
     this.#stopDrbdReports();

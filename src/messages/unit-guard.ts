@@ -7,6 +7,11 @@ const secondCopy = {
 };
 
 export const unitGuardMessages = {
+  'timer-run-not-stored': {
+    what: 'The time of the last run of {unit} could not be stored: {reason}.',
+    meaning: 'When this node starts the timer, it may repeat a finished run or omit a missed one.',
+    advice: 'Make /var/lib/systemd/timers writable, or free some space on its file system.',
+  },
   'unit-runs-unguarded': {
     ...secondCopy,
     advice:

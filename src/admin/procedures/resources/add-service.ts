@@ -45,6 +45,9 @@ interface ServicePlan extends Addition, Pick<ServiceRequest, 'unit' | 'url'> {
 /** A unit of Type=simple counts as started before its program has read its configuration. */
 const watchMs = 3000;
 
+const timerText =
+  'If the timer has Persistent=true, a finished run is not repeated on the other host, and a missed one is made up. A run that a crash or a move interrupts may be repeated, so the job must tolerate that.';
+
 async function survey(pair: RunningPair, unit: string, configured: string[]): Promise<Result<Both<UnitSurvey>>> {
   const found = await onBoth(pair, hostSteps, (steps) => steps.survey({ unit, configured }));
   const isUnknown = found.ok && found.value.every((one) => one.unit.load === 'not-found');
@@ -156,6 +159,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       ...former
         .filter((one) => one.isActive && one.node !== node)
         .map((one) => `It runs on ${one.node} now, and is stopped there. Its data on that host is not copied.`),
+      ...(unit.endsWith('.timer') ? [timerText] : []),
       ...(reservedIds.includes(name) ? [`To take it out again, run "pairbeat remove service ${name}".`] : []),
       ...new Set(surveys.value.flatMap(freeTriggers).map((one) => `${one.id} must stay stopped on the passive host.`)),
       ...(status.ok && status.value.unitGuard?.isOn === false
