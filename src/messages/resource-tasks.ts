@@ -38,7 +38,15 @@ export const resourceTaskMessages = {
   },
   'service-elsewhere': {
     what: '{name} is already the resource {id}, which does not run with {with}.',
-    advice: 'Run "pairbeat remove {id}" first, or leave out --with and --before.',
+    advice: 'Run "pairbeat remove {id}" first, or leave out --with, --before and --address.',
+  },
+  'service-in-group': {
+    what: '{name} is already the resource {id}, and is a member of the group {group}.',
+    advice: 'Run "pairbeat remove service {id}" first, which leaves it running. Then repeat this command.',
+  },
+  'service-address-taken': {
+    what: '{ip} is already the resource {id}, so a new group cannot have it.',
+    advice: 'Choose an unused address, or use "--with {id}" instead of --address.',
   },
   'address-differs': {
     what: '{ip} is already the resource {id}, but with another value of {name}.',

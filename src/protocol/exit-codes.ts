@@ -283,6 +283,8 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'service-anchor-stopped': 'not-running',
   'service-unmanaged': 'unsafe',
   'service-elsewhere': 'exists',
+  'service-in-group': 'exists',
+  'service-address-taken': 'exists',
   'address-differs': 'exists',
   'service-starts-later': 'exists',
   'service-id-taken': 'exists',

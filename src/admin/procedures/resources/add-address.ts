@@ -1,12 +1,12 @@
 /** `pairbeat add address`. The address starts first, and only then takes its place before the services of its group. */
-import { failure, success } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import { newId, numberedId } from '../../../core/cib/ids.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { findDefinition, withoutInstanceNumber } from '../../resources.ts';
 import { addressPrimitive, type ServiceAddress } from '../../setup-files.ts';
 import { placeAddress } from '../init/networks.ts';
 import { valueIn } from '../postgresql/configured.ts';
-import { onBoth } from '../runner/running-pair.ts';
+import { onBoth, type RunningPair } from '../runner/running-pair.ts';
 import type { Task } from '../runner/task.ts';
 import { hostSteps } from './host-steps.ts';
 import { additionReport, alreadyAdded, followStep, joinStep } from './join-steps.ts';
@@ -18,13 +18,16 @@ export interface AddressRequest {
   readonly with?: string | undefined;
 }
 
-interface AddressPlan extends Addition {
+export interface NewAddress extends Pick<Addition, 'primitive'> {
   readonly address: ServiceAddress;
-  readonly node: string;
   readonly isRouted: boolean;
 }
 
-const routedText =
+interface AddressPlan extends Addition, NewAddress {
+  readonly node: string;
+}
+
+export const routedText: string =
   'It is in no network of the hosts. Clients reach it only if your router or provider sends it to the active node.';
 
 /** A parameter that the resource leaves out comes from the routes of each host, so it cannot be compared. */
@@ -34,6 +37,27 @@ function differingParameter(cib: Cib, id: string, { prefix, device }: ServiceAdd
   const differs = ([name, typed]: [string, number | string | undefined]): boolean =>
     typed !== undefined && (valueIn(params, name) ?? `${typed}`) !== `${typed}`;
   return Object.entries({ cidr_netmask: prefix, nic: device }).find(differs)?.[0];
+}
+
+/** Finds the device of the address, and checks that no machine uses it. The ID is `name`, with a number if that is taken. */
+export async function planAddress(
+  pair: RunningPair,
+  cib: Cib,
+  typed: ServiceAddress,
+  name: string,
+): Promise<Result<NewAddress>> {
+  const networks = await onBoth(pair, hostSteps, (steps) => steps.networks({}));
+  const placed = networks.ok ? placeAddress(networks.value, typed) : networks;
+  if (!placed.ok) return placed;
+  const { address, devices, isRouted } = placed.value;
+  // The hosts take turns, because a simultaneous probe of the other would count as a claim to the address.
+  for (const side of [0, 1] as const) {
+    const free = await pair.on(pair.nodes[side], hostSteps).checkAddress({ ip: typed.ip, device: devices[side] });
+    if (!free.ok) return free;
+  }
+  const taken = takenIds(cib);
+  const id = taken.has(name) ? numberedId(taken, name, 2) : newId(taken, name);
+  return success({ primitive: withFailureSettings(addressPrimitive(id, address), cib), address, isRouted });
 }
 
 export const addAddress: Task<AddressRequest, AddressPlan> = {
@@ -54,21 +78,12 @@ export const addAddress: Task<AddressRequest, AddressPlan> = {
     }
     const place = findPlace(situation.value, request, true);
     if (!place.ok) return place;
-    const networks = await onBoth(pair, hostSteps, (steps) => steps.networks({}));
-    const placed = networks.ok ? placeAddress(networks.value, request.address) : networks;
-    if (!placed.ok) return placed;
-    const { address, devices, isRouted } = placed.value;
-    // The hosts take turns, because a simultaneous probe of the other would count as a claim to the address.
-    for (const side of [0, 1] as const) {
-      const free = await pair.on(pair.nodes[side], hostSteps).checkAddress({ ip, device: devices[side] });
-      if (!free.ok) return free;
-    }
-    const taken = takenIds(cib);
-    const id = taken.has('address') ? numberedId(taken, 'address', 2) : newId(taken, 'address');
-    const addition = { primitive: withFailureSettings(addressPrimitive(id, address), cib), place: place.value };
+    const planned = await planAddress(pair, cib, request.address, 'address');
+    if (!planned.ok) return planned;
+    const addition = { ...planned.value, place: place.value };
     const harmless = checkHarmless(cib, addition);
     const node = stateOf(cluster, place.value.anchor)!.servingOn[0]!;
-    return harmless.ok ? success({ plan: { ...addition, address, node, isRouted } }) : harmless;
+    return harmless.ok ? success({ plan: { ...addition, node } }) : harmless;
   },
   describe: (plan) => ({
     lines: [

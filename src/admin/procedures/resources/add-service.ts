@@ -4,7 +4,7 @@ import { newId } from '../../../core/cib/ids.ts';
 import { rehearsalPlanText } from '../../../protocol/rehearsal-view.ts';
 import { checkUrl } from '../../requests.ts';
 import { findDefinition, withoutInstanceNumber } from '../../resources.ts';
-import { unitPrimitive } from '../../setup-files.ts';
+import { type ServiceAddress, unitPrimitive } from '../../setup-files.ts';
 import type { UnitFacts } from '../init/host.ts';
 import { shortName, unitObstacle } from '../init/plan.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -13,6 +13,7 @@ import type { Held, Task, TaskContext, TaskStep } from '../runner/task.ts';
 import { cibShows } from '../runner/wait.ts';
 import { hostSteps, type UnitSurvey } from './host-steps.ts';
 import { additionReport, alreadyAdded, awaitAnchor, followStep, joinStep } from './join-steps.ts';
+import { groupLines, groupStep, type NewGroup, planGroup } from './new-group.ts';
 import {
   type Addition,
   checkHarmless,
@@ -24,6 +25,7 @@ import {
   withFailureSettings,
 } from './place.ts';
 import { isRehearsalUnchosen, rehearsalStep } from './rehearsal-step.ts';
+import { restartLines } from './restart-text.ts';
 import { readSituation, stateOf, unitOf } from './situation.ts';
 import { requestStep } from './unit-request.ts';
 
@@ -31,6 +33,8 @@ export interface ServiceRequest extends PlaceRequest {
   readonly unit: string;
   /** Without a URL, a request is proposed. `false` declines that. */
   readonly url?: string | false | undefined;
+  /** The service gets a new group with this address. */
+  readonly address?: ServiceAddress | undefined;
 }
 
 interface ServicePlan extends Addition, Pick<ServiceRequest, 'unit' | 'url'> {
@@ -40,6 +44,9 @@ interface ServicePlan extends Addition, Pick<ServiceRequest, 'unit' | 'url'> {
   readonly warnings: readonly string[];
   /** It is absent in the records of 1.2.0. */
   readonly turnsRehearsalOn?: boolean;
+  readonly group?: NewGroup | undefined;
+  /** The sentences on what restarts with the service. They are absent in the records of 1.2.0. */
+  readonly restarts?: readonly string[];
 }
 
 /** A unit of Type=simple counts as started before its program has read its configuration. */
@@ -130,7 +137,8 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     const unit = facts.id;
     const existing = units[mainNames.indexOf(unit)];
     if (existing !== undefined) {
-      const summary = alreadyAdded(situation.value, withoutInstanceNumber(existing.id), unit, request);
+      const wanted = { ...request, with: request.address?.ip ?? request.with };
+      const summary = alreadyAdded(situation.value, withoutInstanceNumber(existing.id), unit, wanted);
       if (!summary.ok) return summary;
       const hint = request.url ? [`To change its request, run "pairbeat request add ${unit} --url URL".`] : [];
       if (request.url === false) hint.push(`If it has a request, "pairbeat request remove ${unit}" removes that.`);
@@ -138,17 +146,25 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     }
     const refused = surveys.value.map((one, side) => checkUnit(pair.nodes[side]!, one, facts)).find(({ ok }) => !ok);
     if (refused?.ok === false) return refused;
-    const place = findPlace(situation.value, request, false);
-    if (!place.ok) return place;
-    const addresses = cluster.resources.flatMap(({ address }) => address ?? []);
+    const addresses = request.address
+      ? [request.address.ip]
+      : cluster.resources.flatMap(({ address }) => address ?? []);
     const url = request.url ? checkUrl(request.url, addresses) : undefined;
     if (url?.ok === false) return url;
     const [name, taken] = [shortName(facts), takenIds(cib)];
     const id = newId(taken, taken.has(name) ? `${name}-unit` : name);
+    const activeOn = pair.nodes.filter((_, side) => surveys.value[side]!.unit.isActive);
+    const own =
+      request.address &&
+      (await planGroup(pair, situation.value, { address: request.address, serviceId: id, activeOn }));
+    if (own?.ok === false) return own;
+    const { group, cib: base = cib } = own?.value ?? {};
+    const place = group ? success(group.place) : findPlace(situation.value, request, false);
+    if (!place.ok) return place;
     const addition = { primitive: withFailureSettings(unitPrimitive(id, name), cib), place: place.value };
-    const harmless = checkHarmless(cib, addition);
+    const harmless = checkHarmless(base, addition);
     if (!harmless.ok) return harmless;
-    const node = stateOf(cluster, place.value.anchor)!.servingOn[0]!;
+    const node = group?.node ?? stateOf(cluster, place.value.anchor)!.servingOn[0]!;
     const former = surveys.value.map(({ unit: { isActive, isEnabled } }, side) => ({
       node: pair.nodes[side]!,
       isActive,
@@ -169,17 +185,22 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     // A timer has no port, and a request to a socket would start its service.
     const wanted = request.url ?? (unit.endsWith('.service') ? undefined : false);
     const turnsRehearsalOn = await isRehearsalUnchosen(pair);
-    return success({ plan: { ...addition, unit, url: wanted, node, former, warnings, turnsRehearsalOn } });
+    const restarts = group ? groupLines(group) : restartLines(situation.value, addition);
+    return success({
+      plan: { ...addition, unit, url: wanted, node, former, warnings, turnsRehearsalOn, group, restarts },
+    });
   },
   describe: (plan) => ({
     lines: [
       `${plan.unit} will run ${placeText(plan, plan.node)}. No other resource is interrupted.`,
+      ...(plan.restarts ?? []),
       ...plan.warnings,
       ...(plan.turnsRehearsalOn ? [rehearsalPlanText] : []),
     ],
     data: { id: plan.primitive.id, unit: plan.unit, with: plan.place.name, node: plan.node, notes: plan.warnings },
   }),
   steps: (plan, context) => [
+    ...(plan.group ? [groupStep(context, plan.group)] : []),
     ...[
       ...hostChanges(context, plan),
       followStep(context, plan, `Let the cluster manage it as the resource ${plan.primitive.id}`, [plan.unit]),

@@ -1,5 +1,6 @@
 /** The steps that `pairbeat add service` and `add address` share. */
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
 import { checkReadiness } from '../../readiness.ts';
 import { findDefinition, outermostParentOf } from '../../resources.ts';
 import { followsPrimary } from '../postgresql/configured.ts';
@@ -43,6 +44,7 @@ export function followStep(
   addition: Addition,
   title: string,
   units: readonly string[] = [],
+  { note, edit } = { note: 'added', edit: (cib: Cib): Cib => withFollower(cib, addition) },
 ): TaskStep {
   const { id } = addition.primitive;
   return {
@@ -53,14 +55,14 @@ export function followStep(
           context.pair.changeCib((cib) => {
             // The undo must not delete a resource that someone else has given this ID since the plan.
             if (findDefinition(cib, id) !== undefined)
-              return notes.get('added') === id ? success(cib) : failure('service-id-taken', { id });
-            notes.set('added', id);
-            return success(withFollower(cib, addition));
+              return notes.get(note) === id ? success(cib) : failure('service-id-taken', { id });
+            notes.set(note, id);
+            return success(edit(cib));
           }),
         () => awaitRunning(context, addition),
       ),
     undo: async (notes) =>
-      notes.get('added') === id
+      notes.get(note) === id
         ? inOrder(
             () => context.pair.changeCib((cib) => success(withoutResources(cib, [id]))),
             () => awaitDeleted(context, [id], units),
@@ -96,6 +98,7 @@ export function alreadyAdded(situation: Situation, id: string, name: string, req
   );
   const follows = wanted?.kind === 'clone' && followsPrimary(cib, id, { clone: wanted });
   if (own !== wanted && !isColocated && !follows) return failure('service-elsewhere', { name, id, with: named ?? '' });
+  if (request.isBeside && own?.kind === 'group') return failure('service-in-group', { name, id, group: own.id });
   const members = own?.kind === 'group' ? own.members.map((member) => member.id) : [];
   const next = request.before === undefined ? -1 : members.indexOf(findNamed(situation, request.before)?.id ?? '');
   if (next >= 0 && next < members.indexOf(id))

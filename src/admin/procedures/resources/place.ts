@@ -19,6 +19,8 @@ export type Place = { readonly name: string; readonly anchor: string } & (
   | { readonly kind: 'group'; readonly side: 'before' | 'after' }
   | { readonly kind: 'database'; readonly addresses: readonly string[] }
   | { readonly kind: 'resource' }
+  /** It is outside the group, and follows only the group's address. */
+  | { readonly kind: 'beside' }
 );
 
 export interface Addition {
@@ -29,6 +31,7 @@ export interface Addition {
 export interface PlaceRequest {
   readonly with?: string | undefined;
   readonly before?: string | undefined;
+  readonly isBeside?: boolean | undefined;
 }
 
 const isAddress = ({ cluster }: Situation, { id }: { readonly id: string }): boolean =>
@@ -72,6 +75,12 @@ function placeWith(situation: Situation, request: PlaceRequest, isForAddress: bo
     return found.kind === 'group' && found.members.some(({ id }) => id === anchor)
       ? success({ kind: 'group', name, side: 'before', anchor })
       : failure('usage', { reason: `--before takes a member of a group, but ${request.before} is none of ${name}.` });
+  }
+  if (request.isBeside) {
+    const anchor = found.kind === 'group' ? placeInGroup(situation, found, true).anchor : name;
+    return found.kind !== 'clone' && isAddress(situation, { id: anchor })
+      ? success({ kind: found.kind === 'group' ? 'beside' : 'resource', name, anchor })
+      : failure('usage', { reason: `--beside needs a group with an address, but ${name} is none.` });
   }
   if (found.kind === 'group') return success(placeInGroup(situation, found, isForAddress));
   if (found.kind !== 'clone') return success({ kind: 'resource', name, anchor: name });
@@ -192,5 +201,6 @@ export function checkHarmless(cib: Cib, addition: Addition): Result<unknown> {
 
 export function placeText({ place }: Addition, node: string): string {
   if (place.kind === 'group') return `in the group ${place.name}, ${place.side} ${place.anchor}, now on ${node}`;
+  if (place.kind === 'beside') return `beside the group ${place.name}, with ${place.anchor}, now on ${node}`;
   return `with ${place.kind === 'database' ? 'the primary of ' : ''}${place.name}, now on ${node}`;
 }

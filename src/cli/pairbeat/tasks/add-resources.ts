@@ -13,6 +13,8 @@ export const addService: TaskCommand<ServiceFlags> = {
       .argument('<unit>', 'a systemd unit that both hosts have')
       .option('--with <name>', withText)
       .option('--before <name>', 'start before this member of the group (default: after all)')
+      .option('--beside', "need only the group's address, and restart with no other service")
+      .option('--address <ip>', 'run in a new group that has this unused address')
       .option('--url <url>', 'monitor the unit with this request, instead of one chosen from its ports')
       .option('--no-request', 'monitor only the state of the unit'),
   run: async (call) => (await import('./run-resources.ts')).runAddService(call),

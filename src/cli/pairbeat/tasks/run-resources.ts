@@ -8,6 +8,7 @@ import { removeResource } from '../../../admin/procedures/resources/remove-resou
 import { plainOutcome } from '../../../admin/procedures/runner/run-task.ts';
 import { unquoted } from '../../../admin/procedures/settings/pasted.ts';
 import { checkUrl } from '../../../admin/requests.ts';
+import type { ServiceAddress } from '../../../admin/setup-files.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { isUnitName } from '../../../core/config/parse/resource.ts';
 import { taskRecordName } from '../../../protocol/procedures.ts';
@@ -21,6 +22,8 @@ export interface AddressFlags {
 
 export interface ServiceFlags extends AddressFlags {
   readonly before?: string;
+  readonly beside?: boolean;
+  readonly address?: string;
   readonly url?: string;
   readonly request?: boolean;
 }
@@ -30,6 +33,9 @@ const usage = (reason: string): Result<never> => failure('usage', { reason });
 const clean = (word = ''): string => unquoted(word);
 const optional = (word: string | undefined): string | undefined => (word === undefined ? undefined : clean(word));
 
+const readAddress = (typed: string | undefined): Result<ServiceAddress> =>
+  readServiceAddress(clean(typed).replace(/^\[(.*)\]/, '$1') || '""');
+
 export function readServiceRequest(typed: string | undefined, flags: ServiceFlags): Result<ServiceRequest> {
   const [unit, url] = [clean(typed), optional(flags.url)];
   if (/@(\.\w+)?$/.test(unit))
@@ -38,8 +44,15 @@ export function readServiceRequest(typed: string | undefined, flags: ServiceFlag
   if (url !== undefined && flags.request === false) return usage('--url excludes --no-request.');
   const checked = url === undefined ? undefined : checkUrl(url);
   if (checked?.ok === false) return checked;
+  if (flags.beside && flags.before !== undefined) return usage('--beside excludes --before.');
+  if (flags.address !== undefined && (flags.with ?? flags.before ?? flags.beside) !== undefined)
+    return usage('--address makes a new group, so it excludes --with, --before and --beside.');
+  const address = flags.address === undefined ? undefined : readAddress(flags.address);
+  if (address?.ok === false) return address;
   return success({
     unit,
+    ...(flags.beside && { isBeside: true }),
+    ...(address && { address: address.value }),
     with: optional(flags.with),
     before: optional(flags.before),
     url: flags.request !== false && url,
@@ -61,7 +74,7 @@ export const runAddService = (call: TaskCall<ServiceFlags>): Promise<number> =>
 
 export const runAddAddress = (call: TaskCall<AddressFlags>): Promise<number> =>
   performTask(call, addAddress, () => {
-    const address = readServiceAddress(clean(call.operands[0]).replace(/^\[(.*)\]/, '$1') || '""');
+    const address = readAddress(call.operands[0]);
     return address.ok ? success({ address: address.value, with: optional(call.flags.with) }) : address;
   });
 
