@@ -33,8 +33,18 @@ export const nodeAsker =
   (job, node) =>
     ask(runDir, 'askAsClient', { job, ...(node !== undefined && { node }) }, options);
 
-export const storeRequests = (runDir: string, requests: readonly UnitRequest[]): Promise<Result<StoredRequests>> =>
-  ask(runDir, 'setRequests', { requests }, options);
+/** `awaited` replaces the units for which the daemons look for a better request. A daemon of 1.2.0 refuses that. */
+export async function storeRequests(
+  runDir: string,
+  requests: readonly UnitRequest[],
+  awaited?: readonly string[],
+): Promise<Result<StoredRequests>> {
+  const stored = await ask(runDir, 'setRequests', { requests, ...(awaited && { awaited }) }, options);
+  return stored.ok || awaited === undefined ? stored : storeRequests(runDir, requests);
+}
+
+export const noRequestText = (unit: string): string =>
+  `${unit} has no request, so a hang goes unnoticed. If it opens a port within 10 minutes, it gets one then. Otherwise, see "pairbeat request --help".`;
 
 export const isUnit = (unit: string | undefined, typed: string): boolean =>
   unit === typed || unit === `${typed}.service`;

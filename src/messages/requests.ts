@@ -12,6 +12,7 @@ export const requestMessages = {
     advice: 'See "journalctl -u {unit}".',
   },
   'request-passes': { what: '{unit} answers the request {url} again.' },
+  'request-improved': { what: '{unit} has finished its start, and is now monitored with {url}.' },
   'request-kills': {
     what: '{unit} answers no request and does not stop, so its processes are killed.',
     advice: 'See "journalctl -u {unit}" for the cause of the hang.',

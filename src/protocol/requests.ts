@@ -52,6 +52,8 @@ export interface AskAsClient {
 /** Each job sets its own field. A request that has passed sets none. */
 export interface ClientAnswer {
   readonly requests?: readonly UnitRequest[];
+  /** The units for which the daemons still look for a better request. */
+  readonly awaited?: readonly string[];
   readonly services?: readonly SurveyedService[];
   readonly health?: readonly ServiceHealth[];
   readonly failure?: RequestFailure;
@@ -71,6 +73,8 @@ export const unitRequestsSchema = {
   maxItems: 12,
   items: { type: 'object', properties: { ...request, unit: text }, required: ['unit', 'url', 'accepts'] },
 } as const;
+
+export const awaitedSchema = { type: 'array', maxItems: 32, items: text } as const;
 
 export const clientJobSchema = {
   type: 'object',

@@ -15,6 +15,7 @@ import { type StepRequest, stepRequestSchema } from './procedures.ts';
 import { acceptanceSchema, type ReadinessAnswer } from './readiness.ts';
 import {
   type AskAsClient,
+  awaitedSchema,
   type ClientAnswer,
   clientJobSchema,
   type StoredRequests,
@@ -232,7 +233,7 @@ export const argumentSchemas = {
   },
   setRequests: {
     type: 'object',
-    properties: { requests: unitRequestsSchema },
+    properties: { requests: unitRequestsSchema, awaited: awaitedSchema },
     required: ['requests'],
     additionalProperties: false,
   },
@@ -306,7 +307,7 @@ export interface VerbArguments {
   readonly postgresqlSetup: SetupRequest;
   readonly procedureStep: StepRequest;
   readonly askAsClient: AskAsClient;
-  readonly setRequests: Pick<StoredRequests, 'requests'>;
+  readonly setRequests: Pick<StoredRequests, 'requests'> & { readonly awaited?: readonly string[] };
   readonly checkReadiness: FromSchema<Schemas['checkReadiness']>;
   readonly acceptDifferences: FromSchema<Schemas['acceptDifferences']>;
   readonly guardUnits: FromSchema<Schemas['guardUnits']>;

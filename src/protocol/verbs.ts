@@ -76,7 +76,7 @@ export const verbs = {
   guardUnits: { rights: 'admin', summary: 'turn the unit guard of the pair on or off: {isOn}' },
   healthFailover: { rights: 'admin', summary: 'turn the health failover of the pair on or off: {isOn}' },
   askAsClient: { rights: 'operate', summary: 'list, propose or send requests to the services: {node?, job}' },
-  setRequests: { rights: 'admin', summary: 'store the requests that monitor the units: {requests}' },
+  setRequests: { rights: 'admin', summary: 'store the requests that monitor the units: {requests, awaited?}' },
   watchdogTest: { rights: 'admin', summary: 'let the watchdog reset this node, if it runs nothing: {dryRun?}' },
   acknowledgeSplit: {
     rights: 'operate',

@@ -14,6 +14,10 @@ export interface UnitRequest extends ClientRequest {
   readonly unit: string;
 }
 
+/** A service that is still starting may have no port yet, or may only accept connections. A given URL is never provisional. */
+export const isProvisional = (request: ClientRequest | undefined): boolean =>
+  request === undefined || (request.url.startsWith('tcp:') && request.accepts === 'any');
+
 /** The connection goes to `address`. A name in the URL is never looked up. */
 export interface AddressedRequest extends ClientRequest {
   readonly address: string;

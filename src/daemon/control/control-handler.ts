@@ -204,7 +204,9 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
       case 'askAsClient':
         return options.requests?.ask(args) ?? Promise.resolve(failure('daemon-starting'));
       case 'setRequests':
-        return options.requests?.setting.change(args.requests) ?? Promise.resolve(failure('daemon-starting'));
+        return (
+          options.requests?.setting.change(args.requests, args.awaited) ?? Promise.resolve(failure('daemon-starting'))
+        );
       case 'probeFence':
         return options.probeFence(args.power === true);
       // An administrator states that the peer is powered off, which replaces fencing.

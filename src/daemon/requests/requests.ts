@@ -21,6 +21,7 @@ import {
 import type { Activity } from '../activity.ts';
 import type { Driver } from '../driver/driver.ts';
 import { examine } from './examine.ts';
+import { LateRequests } from './late-requests.ts';
 import { type MonitorParts, presentRequest, RequestMonitor } from './monitor.ts';
 import { troubleIntervalMs } from './request-watch.ts';
 import { addressesIn, addressesOf, servicesOf } from './services.ts';
@@ -51,6 +52,7 @@ export class Requests {
   readonly #parts: RequestsParts;
   readonly setting: RequestSetting;
   readonly monitor: RequestMonitor;
+  readonly #late: LateRequests;
   readonly #waiting = new Map<string, (answer: Result<ClientAnswer>) => void>();
   #stop: (() => void) | undefined;
 
@@ -67,11 +69,15 @@ export class Requests {
     const shared = { ...parts, publish, node: () => engine.node };
     this.setting = new RequestSetting({ ...shared, hasPeer: () => this.#hasPeer() });
     this.monitor = new RequestMonitor({ ...shared, nowMs: () => clock.nowUs() / 1000 });
+    this.#late = new LateRequests({ ...shared, setting: this.setting, nowMs: () => clock.nowUs() / 1000 });
   }
 
   /** Called once the node has booted. */
   begin(): void {
-    const run = (): number | undefined => this.monitor.update(this.setting.current());
+    const run = (): number | undefined => {
+      const delaysMs = [this.monitor.update(this.setting.current()), this.#late.update()].flatMap((one) => one ?? []);
+      return delaysMs.length === 0 ? undefined : Math.min(...delaysMs);
+    };
     this.#stop = this.#parts.activity.follow({ intervalMs: troubleIntervalMs, run });
     this.setting.load();
   }
@@ -155,7 +161,8 @@ export class Requests {
       const { addresses = [] } = services.find(({ unit }) => unit === request.unit) ?? {};
       return { ...request, url: addressed(request, addresses)?.url ?? request.url };
     });
-    return success({ requests });
+    const { awaited } = this.setting;
+    return success({ requests, ...(awaited.length > 0 && { awaited }) });
   }
 
   async #examine(keys: readonly string[]): Promise<ServiceHealth[]> {

@@ -2,10 +2,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
-import type { UnitRequest } from '../../core/network/client-request.ts';
+import { isProvisional, type UnitRequest } from '../../core/network/client-request.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { Disk } from '../../ports/disk.ts';
-import { requestsWaitMs, type StoredRequests, unitRequestsSchema } from '../../protocol/requests.ts';
+import { awaitedSchema, requestsWaitMs, type StoredRequests, unitRequestsSchema } from '../../protocol/requests.ts';
 
 export interface SettingParts {
   readonly disk: Pick<Disk, 'read' | 'write'>;
@@ -17,11 +17,12 @@ export interface SettingParts {
 interface Setting {
   readonly serial: number;
   readonly requests: readonly UnitRequest[];
+  readonly awaited?: readonly string[];
 }
 
 const parseSetting: JsonParser<Setting> = jsonParser({
   type: 'object',
-  properties: { serial: { type: 'integer' }, requests: unitRequestsSchema },
+  properties: { serial: { type: 'integer' }, requests: unitRequestsSchema, awaited: awaitedSchema },
   required: ['serial', 'requests'],
 });
 
@@ -51,12 +52,18 @@ export class RequestSetting {
     return this.#setting.requests;
   }
 
-  /** Resolves when the list is on the disk of each node that can take it. */
-  async change(requests: readonly UnitRequest[]): Promise<Result<StoredRequests>> {
+  /** The units whose request may be provisional, because they were starting when it was chosen. */
+  get awaited(): readonly string[] {
+    return this.#setting.awaited ?? [];
+  }
+
+  /** Resolves when the list is on the disk of each node that can take it. By default, the awaited units stay. */
+  async change(requests: readonly UnitRequest[], wanted?: readonly string[]): Promise<Result<StoredRequests>> {
     const { node, hasPeer } = this.#parts;
     await this.#disk;
     this.current();
-    const text = JSON.stringify({ serial: this.#setting.serial + 1, requests });
+    const awaited = (wanted ?? this.awaited).filter((unit) => isProvisional(requests.find((one) => one.unit === unit)));
+    const text = JSON.stringify({ serial: this.#setting.serial + 1, requests, ...(awaited.length > 0 && { awaited }) });
     this.#adopt(text);
     const stored = await this.#store();
     if (!stored.ok) return stored;

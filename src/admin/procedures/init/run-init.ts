@@ -1,8 +1,10 @@
 /** The procedure of `pairbeat init`. No daemon runs yet, so each host keeps its own record (`record.ts`). */
+
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { UnitRequest } from '../../../core/network/client-request.ts';
+import { unitName } from '../../../io/agents/systemctl.ts';
 import type { FirewallBlock } from '../../firewall.ts';
 import {
   type Checked,
@@ -39,7 +41,11 @@ export interface InitParts extends Dialogue {
   awaitService(): Promise<Result<unknown>>;
   /** Turns on the unit guard and the health failover. */
   guardUnits(): Promise<Result<unknown>>;
-  addRequests?(planned: readonly UnitRequest[], nodes: readonly string[]): Promise<Result<unknown>>;
+  addRequests?(
+    planned: readonly UnitRequest[],
+    nodes: readonly string[],
+    services: readonly string[],
+  ): Promise<Result<unknown>>;
   readonly drill?: (() => Promise<Result<unknown>>) | undefined;
   readonly addWitness?: ((plan: InitPlan) => Promise<PairResult<unknown>>) | undefined;
 }
@@ -225,8 +231,11 @@ function stepsOf(setup: Setup, parts: InitParts): Step[] {
       const started = await onBoth(pair, (host) => host.start());
       const served = started.ok ? await parts.awaitService() : started;
       const guarded = served.ok ? await parts.guardUnits() : served;
-      const { requests } = setup.plan;
-      return (guarded.ok && requests && parts.addRequests?.(requests, pair.names)) || guarded;
+      const { requests, purpose } = setup.plan;
+      const services = purpose.units
+        .flatMap((name) => unitName(name) ?? [])
+        .filter((unit) => unit.endsWith('.service'));
+      return (guarded.ok && requests && parts.addRequests?.(requests, pair.names, services)) || guarded;
     },
   ]);
   if (drill !== undefined) steps.push(['Run a drill: move the service to the other node and back', drill]);

@@ -44,7 +44,8 @@ async function perform(runDir: string, action: string, unit?: string, url?: stri
       ? await withAdded(runDir, former, unit, url)
       : success(former.filter((one) => !named.includes(one)));
   if (!wanted.ok) return wanted;
-  const stored = await storeRequests(runDir, wanted.value);
+  const awaited = listed.value.awaited?.filter((one) => action === 'add' || (unit !== undefined && !isUnit(one, unit)));
+  const stored = await storeRequests(runDir, wanted.value, awaited);
   if (!stored.ok) return stored;
   return success({ ...stored.value, changed: JSON.stringify(former) !== JSON.stringify(wanted.value) });
 }

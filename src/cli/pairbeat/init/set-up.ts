@@ -19,7 +19,7 @@ import type { RunProblem, RunResult } from '../../../admin/procedures/runner/run
 import { type AddOptions, addWitness } from '../../../admin/procedures/witness/add.ts';
 import { connectedNode } from '../../../admin/procedures/witness/remote-node.ts';
 import { checkReadiness } from '../../../admin/readiness.ts';
-import { chooseRequests, nodeAsker, storeRequests } from '../../../admin/requests.ts';
+import { chooseRequests, nodeAsker, noRequestText, storeRequests } from '../../../admin/requests.ts';
 import { setUnitGuard } from '../../../admin/unit-guard.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -141,7 +141,7 @@ function partsOf(call: Call, hosts: Both<Host>): InitParts {
       const [guard, health] = await Promise.all([setUnitGuard(runDir, true), setHealthFailover(runDir, true)]);
       return guard.ok ? health : guard;
     },
-    addRequests: (planned, nodes) => addRequests(call, planned, nodes),
+    addRequests: (planned, nodes, services) => addRequests(call, planned, nodes, services),
     drill: flags.drill ? () => drill(interrupted, call) : undefined,
     addWitness:
       server &&
@@ -165,6 +165,7 @@ async function addRequests(
   { invocation, flags: { url }, progress, requests }: Call,
   planned: readonly UnitRequest[],
   nodes: readonly string[],
+  services: readonly string[],
 ): Promise<Result<unknown>> {
   // A unit that has not answered before may have no port at all.
   const wait = planned.length > 0 ? { awaited: planned, waitMs: 30_000 } : { waitMs: 5000 };
@@ -175,10 +176,12 @@ async function addRequests(
   });
   if (chosen.ok) requests.push(...chosen.value);
   for (const request of requests) progress(`  ${request.unit} answers ${request.url}`);
-  if (requests.length > 0) return storeRequests(runDir, requests);
-  if (url !== undefined) return chosen.ok ? failure('request-none-found', { unit: 'any unit' }) : chosen;
-  progress('  No request was found, so a hang goes unnoticed. "pairbeat request add" adds one later.');
-  return success(undefined);
+  if (requests.length === 0 && url !== undefined)
+    return chosen.ok ? failure('request-none-found', { unit: 'any unit' }) : chosen;
+  for (const unit of services) if (!requests.some((one) => one.unit === unit)) progress(`  ${noRequestText(unit)}`);
+  if (requests.length + services.length === 0) return success(undefined);
+  const stored = await storeRequests(runDir, requests, services);
+  return requests.length > 0 ? stored : success(undefined);
 }
 
 async function drill(interrupted: AbortSignal, { invocation, flags, progress, moves }: Call): Promise<Result<unknown>> {
