@@ -57,7 +57,9 @@ describe.each(modes)('readiness findings in %s mode', { timeout: 120_000 }, (mod
           const { state, reasons } = status.cluster!.verdict;
           expect(`${state} ${status.protection.state} ${reasons.map(({ text }) => text).join('|')}`).toMatch(expected);
         }
-      expect((await pairbeat(site.pair, 'node1', 'status')).out).toMatch(/Checked on node1 and node2\n.*web: the unit/);
+      const { out } = await pairbeat(site.pair, 'node1', 'status');
+      expect(out).toMatch(/Checked on node1 and node2\n.*web: the unit/);
+      expect(out).toMatch(/^DOWN: .*^Failover: PROTECTED$/ms);
     }));
 
   it('show a unit that has not answered yet as starting, on both nodes', () =>

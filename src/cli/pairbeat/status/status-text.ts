@@ -80,7 +80,9 @@ const protectionTone: Readonly<Record<Protection, Tone>> = {
 
 /** Formats whether the pair could fail over now, and whether that would be safe from running a resource twice. */
 function protectionText(terminal: Terminal, { protection, cluster }: StatusReport): string {
-  const head = `${paint(terminal, protectionTone[protection.state] ?? 'bad', protection.state)}\n`;
+  // Below DOWN, the bare word would read as a second verdict on the service.
+  const label = cluster?.verdict.state === 'down' && protection.state === 'PROTECTED' ? 'Failover: ' : '';
+  const head = `${label}${paint(terminal, protectionTone[protection.state] ?? 'bad', protection.state)}\n`;
   const blockers = cluster?.verdict.reasons.filter(({ blocksFailover }) => blocksFailover) ?? [];
   const reasons = blockers.length > 0 ? blockers : [{ text: protection.reason, advice: protection.advice }];
   const lines = reasons
