@@ -4,6 +4,7 @@ import { surveyServices } from '../admin/local/service-survey.ts';
 import { runProgram } from '../admin/procedures/init/systemd.ts';
 import { parseSurveyOrder } from '../daemon/requests/programs.ts';
 import { replacePlainFile } from '../io/files/plain-file.ts';
+import { containerListeners } from '../readiness/containers/workload.ts';
 
 const [file = '', text = ''] = process.argv.slice(2);
 const order = parseSurveyOrder(text);
@@ -11,4 +12,4 @@ if (!order.ok) {
   process.stderr.write('service-survey: Invalid request. This program is started by heartbeat.\n');
   process.exit(2);
 }
-replacePlainFile(file, JSON.stringify(await surveyServices(runProgram, order.value)), 0o600);
+replacePlainFile(file, JSON.stringify(await surveyServices(runProgram, order.value, containerListeners)), 0o600);

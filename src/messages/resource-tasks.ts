@@ -10,6 +10,11 @@ export const resourceTaskMessages = {
     what: 'The cluster cannot manage {unit} on {node}: {reason}.',
     advice: 'Correct the unit, or name another one.',
   },
+  'compose-unusable': {
+    what: 'The Compose project in {file} cannot be managed[ on {node}]: {reason}.',
+    advice:
+      'Correct that, and repeat the command. Both hosts need Docker, "docker compose", and the file at this path.',
+  },
   'service-unit-umbrella': {
     what: 'postgresql.service on {node} only groups the units of the database servers.',
     meaning: 'It stays active when a server fails, and the hosts would have separate data.',

@@ -1,5 +1,6 @@
 /** The checks of a node. A blocker hides the later findings about the same resource, so causes come before their effects. */
 import type { Check } from './check.ts';
+import { containersCheck, imagesCheck } from './containers/check.ts';
 import { agentsCheck } from './host/agents-check.ts';
 import { bootCheck } from './host/boot-check.ts';
 import { filesCheck } from './host/files-check.ts';
@@ -17,6 +18,8 @@ export const checks: readonly Check[] = [
   agentsCheck(),
   unitsCheck,
   serversCheck,
+  containersCheck(),
+  acceptable(imagesCheck()),
   pathsCheck,
   bootCheck(),
   taskCheck,

@@ -4,8 +4,10 @@ import { type AddressedRequest, connectionTo } from '../../core/network/client-r
 import { proposeRequest, toleratesRequests } from '../../io/requests/propose.ts';
 import {
   type Listener,
+  type ListeningSocket,
   listenersCommand,
   listensOn,
+  mayRunContainers,
   parseListeners,
   unitListeners,
 } from '../../io/system/listening-ports.ts';
@@ -18,6 +20,7 @@ const connectionsMax = 8;
 export async function surveyServices(
   run: (argv: Argv) => Promise<Result<string>>,
   { services, proposes, standIn }: SurveyOrder,
+  ofContainers?: (unit: string, sockets: readonly ListeningSocket[]) => Promise<Listener[]>,
 ): Promise<SurveyedService[]> {
   const output = (argv: Argv): Promise<string> => run(argv).then((result) => (result.ok ? result.value : ''));
   const hasDatabase = services.some(({ unit }) => unit === undefined);
@@ -32,7 +35,9 @@ export async function surveyServices(
     const lines = (await output(['systemctl', 'show', properties, '--', unit])).matchAll(/^(\w+)=(.+)$/gm);
     for (const [, name = '', value = ''] of lines) shown.set(name, [...(shown.get(name) ?? []), value]);
     // A script of haresources may be no unit at all.
-    return shown.size === 0 ? undefined : unitListeners(sockets, shown);
+    if (shown.size === 0) return undefined;
+    const own = unitListeners(sockets, shown);
+    return mayRunContainers(shown) && ofContainers ? [...(await ofContainers(unit, sockets)), ...own] : own;
   };
   const surveyed = await Promise.all(
     services.map(async (service) => {

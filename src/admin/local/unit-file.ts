@@ -26,7 +26,7 @@ export function unitFile(name: 'heartbeat' | 'pairbeat-serve' | 'pairbeat-web'):
  * Quotes a path for a command line in a unit (systemd.service(5)), where a space ends a word, and `%` and `$` begin
  * substitutions.
  */
-const escaped = (path: string): string => {
+export const escaped = (path: string): string => {
   const text = path.replaceAll('%', '%%').replaceAll('$', '$$$$');
   return /[\s"'\\]/.test(text) ? `"${text.replaceAll('\\', '\\\\').replaceAll('"', '\\"')}"` : text;
 };

@@ -6,6 +6,7 @@ import { unpack } from './runner/packing.ts';
 const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   activity: async () => (await import('./runner/activity.ts')).activitySteps,
   resources: async () => (await import('./resources/host-steps.ts')).hostSteps,
+  compose: async () => (await import('./resources/compose-steps.ts')).composeSteps,
   handOver: async () => (await import('./resources/hand-over.ts')).handOverSteps,
   database: async () => (await import('./postgresql/node/give-back.ts')).databaseSteps,
   dissolve: async () => (await import('./dissolve/host-steps.ts')).dissolveSteps,

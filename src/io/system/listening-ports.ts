@@ -40,6 +40,10 @@ export function parseListeners(output: string): ListeningSocket[] {
 /** The values of `systemctl show`, by property. */
 type Properties = ReadonlyMap<string, readonly string[]>;
 
+/** The engine holds the ports of such a unit, outside the unit's control group. */
+export const mayRunContainers = (unit: Properties): boolean =>
+  /docker|podman|compose-unit/.test((unit.get('ExecStart') ?? unit.get('ExecStartEx'))?.join() ?? '');
+
 /** Returns the listeners in the definition of a socket unit. */
 export function declaredListeners(unit: Properties): Listener[] {
   return (unit.get('Listen') ?? []).flatMap((entry): Listener[] => {

@@ -2,6 +2,7 @@
 import { basename, dirname, join } from 'node:path';
 import { type CheckedResource, comparedFolder } from '../../protocol/readiness.ts';
 import type { Host, Service } from '../check.ts';
+import { projectFiles } from '../containers/compose-file.ts';
 import { propertyOf } from '../unit-properties.ts';
 import { reach } from '../units/chosen-paths.ts';
 import { commandsOf, environmentFilesOf } from '../units/commands.ts';
@@ -88,6 +89,8 @@ function addFiles(walk: FileWalk, { unit, properties }: Service): void {
     for (const reference of referencesIn(argument)) walk.follow(reference, []);
     if (/^[\w./-]+\.\w+$/.test(argument)) walk.follow({ path: argument, kind: 'mentioned' }, workingDirectory);
   }
+  if (commands.some(({ program, args }) => /compose/.test([program, ...args].join())))
+    for (const path of projectFiles) walk.follow({ path, kind: 'mentioned' }, workingDirectory);
   // Debian's mail servers come with a certificate that each host makes for itself.
   for (const path of known === undefined ? walk.items.keys() : [])
     if (path.includes('/ssl-cert-snakeoil.')) walk.items.delete(path);

@@ -91,6 +91,7 @@ const childProcessUsers: Readonly<Record<string, string>> = {
   'src/io/agents/built-in/machine-tools.ts': 'programs that outlive the agent host',
   'src/io/ping/ping-command.ts': 'the real-time daemon must not stall to load a library',
   'src/io/planner/planner.ts': 'the planner as a co-process',
+  'src/admin/procedures/compose/containers.ts': 'a process that stays as long as its unit, and must stay small',
   'src/readiness/program.ts': 'loading a library would cost more than the checks',
   'src/readiness/resident.ts': 'the resident process outlives the program',
   'src/readiness/sandbox/sandbox.ts': 'loading a library would cost more than the checks',

@@ -45,7 +45,7 @@ const direct: Readonly<Record<string, string>> = {
     bin/procedure-step bin/service-survey daemon/requests/programs
     cli/common/pacemaker/fence-history cli/heartbeat/cl-respawn cli/pacemaker/crm-mon/crm-mon container/prepare
     readiness/sandbox/sandbox io/process/sandbox-permit admin/procedures/rehearsal/host-steps
-    admin/procedures/patch/command-unit
+    admin/procedures/patch/command-unit admin/procedures/compose/containers
     daemon/contact/run-probe daemon/control/control-server daemon/control/setup-steps daemon/crm/pair-facts
     daemon/node-interfaces daemon/pid-files daemon/reload/configuration-change daemon/state/run-record
     io/agent-host/host-client io/agent-host/inventory-file io/agent-host/keepalive-timestamp

@@ -10,6 +10,7 @@ import type { Argv, FirewallBlock } from '../../firewall.ts';
 import { unitFile } from '../../local/unit-file.ts';
 import { guardChanges } from '../../local/unit-guard/guard-files.ts';
 import { replaceFile } from '../../replace-file.ts';
+import { stopEarlierContainers, undoUnit, unitNameOf, writeUnit } from './compose-unit.ts';
 import type { Host, NewFiles, UnitFacts } from './host.ts';
 import { type InitRecord, readRecord, recordPath, textAt, writeRecord } from './record.ts';
 import { setAside } from './set-aside.ts';
@@ -150,6 +151,10 @@ export class HostChanges {
       const written = replaceFile(path, text, mode);
       if (!written.ok) return written;
     }
+    for (const project of this.#record?.projects ?? []) {
+      const written = await writeUnit(this.#run, unitDir, project);
+      if (!written.ok) return written;
+    }
     return runEach(this.#run, unit === undefined ? [] : [['systemctl', 'daemon-reload']]);
   }
 
@@ -164,7 +169,14 @@ export class HostChanges {
     commands.push(...triggered.value.map(({ id }) => systemctl('stop', id)));
     // The undo must neither repeat the job of a timer, nor start the instance of a closed connection.
     const lasting = triggered.value.filter(({ id, endsAtOnce }) => !endsAtOnce && !id.includes('@'));
-    const released = await this.#change({ units: [...units.value, ...lasting] }, commands);
+    // A Compose project has run without its unit, and the undo must be as careful with it.
+    const running = this.#record?.projects?.filter(({ former }) => former.some(({ isRunning }) => isRunning)) ?? [];
+    const own = units.value.map((unit) =>
+      running.some(({ name }) => unitNameOf(name) === unit.id) ? { ...unit, isActive: true } : unit,
+    );
+    let released = await this.#change({ units: [...own, ...lasting] }, commands);
+    for (const { id } of own.toReversed())
+      if (released.ok) released = await stopEarlierContainers(this.#places.unitDir, id);
     for (const { id } of units.value) await this.#run(systemctl('reset-failed', id));
     return released;
   }
@@ -229,7 +241,12 @@ export class HostChanges {
     const enabled = await runEach(this.#run, commands);
     // A unit that no longer starts, or a firewall that has been stopped since, must not block every later run.
     const results = [enabled];
-    for (const { id, isActive } of record.units) {
+    for (const project of record.projects ?? []) {
+      const undone = await undoUnit(this.#run, unitDir, project);
+      if (!undone.ok) return undone;
+    }
+    const written = record.projects?.map(({ name }) => unitNameOf(name)) ?? [];
+    for (const { id, isActive } of record.units.filter((unit) => !written.includes(unit.id))) {
       await this.#run(systemctl('reset-failed', id));
       results.push(await runEach(this.#run, [systemctl(isActive ? 'start' : 'stop', id)]));
     }

@@ -22,6 +22,13 @@ export interface HostNetworks {
   readonly routes: readonly (DeviceAddress & { readonly viaGateway: boolean })[];
 }
 
+/** A Compose project that has no unit yet, with the containers that it has on one host. */
+export interface NewProject {
+  readonly name: string;
+  readonly file: string;
+  readonly former: readonly { readonly name: string; readonly policy: string; readonly isRunning: boolean }[];
+}
+
 export interface UnitFacts {
   /** The unit's main name, because disabling it removes its aliases. */
   readonly id: string;
@@ -33,6 +40,10 @@ export interface UnitFacts {
   readonly triggeredBy: string;
   /** Debian's postgresql.service, which runs no server itself. */
   readonly isUmbrella?: boolean;
+  /** For the plan, such as a restart policy of its containers. */
+  readonly warnings?: readonly string[];
+  /** The unit does not exist yet, and will be written for this Compose project. */
+  readonly project?: NewProject;
 }
 
 /** The choices by which a second run recognizes its own pair. */
@@ -90,6 +101,7 @@ export interface Host {
       readonly device: string;
       readonly activeOnPeer: readonly string[];
       readonly rehearses?: boolean;
+      readonly projects?: readonly NewProject[];
     }
   >;
   readonly openFirewall: Step<readonly FirewallBlock[]>;

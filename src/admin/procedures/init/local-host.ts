@@ -7,10 +7,12 @@ import { findingSentence } from '../../../core/config/messages/render-finding.ts
 import { loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import { type DirectoryLock, lockDirectory } from '../../../io/files/directory-lock.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
+import { containerListeners } from '../../../readiness/containers/workload.ts';
 import { isChosen, readRehearsal } from '../../../readiness/rehearsal/record.ts';
 import { surveyServices } from '../../local/service-survey.ts';
 import { localNode } from '../witness/local-node.ts';
 import { answerStep } from '../witness/remote-node.ts';
+import { surveyUnits } from './compose-unit.ts';
 import type { Host } from './host.ts';
 import { HostChanges, type HostPlaces } from './host-changes.ts';
 import { type HostNetwork, hostNetwork } from './host-network.ts';
@@ -89,7 +91,10 @@ export function localHost(
     },
     async survey(request) {
       if (!hasSystemd) return failure('init-no-systemd');
-      const [daemon, units] = await Promise.all([readUnit(run, daemonUnit), readUnits(run, request.units)]);
+      const [daemon, units] = await Promise.all([
+        readUnit(run, daemonUnit),
+        surveyUnits(run, places.unitDir, request.units),
+      ]);
       if (!daemon.ok) return daemon;
       if (!units.ok) return units;
       const triggers = await readUnits(
@@ -114,7 +119,7 @@ export function localHost(
         ...(record !== undefined && { run: { id: record.id, stage: record.stage, purpose: record.purpose } }),
       });
     },
-    findServices: async (order) => success(await surveyServices(run, order)),
+    findServices: async (order) => success(await surveyServices(run, order, containerListeners)),
     begin(request) {
       isResponsible = true;
       return changes.begin(request);

@@ -91,6 +91,11 @@ export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<I
   const [here, there] = hosts;
   const refused = hosts.map((host) => checkHost(host, here)).find((checked) => !checked.ok);
   if (refused !== undefined) return refused;
+  const [namesake] = here.units.filter(({ id, project }) =>
+    here.units.some((other) => other.id === id && other.project?.file !== project?.file),
+  );
+  if (namesake?.project !== undefined)
+    return failure('compose-unusable', { file: namesake.project.file, reason: 'another project has the same name' });
   const keys = new Set(hosts.flatMap(({ authkeys }) => authkeys ?? []));
   if (keys.size > 1) return failure('init-keys-differ');
   const links = findLinks(hosts, request.devices);
@@ -103,6 +108,7 @@ export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<I
   const warnings = hosts
     .flatMap(unmanagedTriggers)
     .map(({ id }) => `${id} must stay stopped on the standby. If the service needs it, name it first with --service.`);
+  warnings.push(...hosts.flatMap(({ units }) => units.flatMap((unit) => unit.warnings ?? [])));
   if (needsWatchdog && watchdog === undefined)
     warnings.push(
       'The pair will be UNPROTECTED, because a witness needs /dev/watchdog on both hosts to protect a service. Without such hardware, load the module softdog at boot.',

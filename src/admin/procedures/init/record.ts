@@ -7,7 +7,7 @@ import type { Result } from '../../../core/base/result.ts';
 import { makeDirectoryDurably } from '../../../durable/files.ts';
 import type { Argv } from '../../firewall.ts';
 import { replaceFile } from '../../replace-file.ts';
-import type { Run, UnitFacts } from './host.ts';
+import type { NewProject, Run, UnitFacts } from './host.ts';
 
 export interface InitRecord extends Run {
   /** The device of the service address. */
@@ -16,6 +16,8 @@ export interface InitRecord extends Run {
   readonly activeOnPeer?: readonly string[];
   /** The last step turns the automatic rehearsal on. */
   readonly rehearses?: boolean;
+  /** The Compose projects for which the run writes a unit. */
+  readonly projects?: readonly NewProject[];
   readonly wasDaemonEnabled: boolean;
   /** The entries of the state, CIB and run directories before the run, and the directories that existed. */
   readonly formerPaths: readonly string[];

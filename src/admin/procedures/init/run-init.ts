@@ -215,6 +215,7 @@ function stepsOf(setup: Setup, parts: InitParts): Step[] {
     '/etc/ha.d/ha.cf',
     keepsKey ? 'the existing key' : 'a new key',
     ...(installsUnit ? ['heartbeat.service'] : []),
+    ...setup.facts[0].units.flatMap(({ id, project }) => (project ? `${id} for ${project.file}` : [])),
   ];
   steps.push([
     `Write ${files.join(', ')} and ${purpose.mode === 'crm' ? 'the resources' : 'haresources'} on both hosts`,
@@ -259,6 +260,7 @@ async function begin(setup: Setup, parts: InitParts): Promise<RunResult<unknown>
     host.begin({
       ...run,
       device: plan.devices[side],
+      projects: facts[side].units.flatMap(({ project }) => project ?? []),
       activeOnPeer: facts[otherSide[side]].units.filter(({ isActive }) => isActive).map(({ id }) => id),
     }),
   );

@@ -5,12 +5,13 @@ import { rehearsalPlanText } from '../../../protocol/rehearsal-view.ts';
 import { checkUrl } from '../../requests.ts';
 import { findDefinition, withoutInstanceNumber } from '../../resources.ts';
 import { type ServiceAddress, unitPrimitive } from '../../setup-files.ts';
-import type { UnitFacts } from '../init/host.ts';
+import type { NewProject, UnitFacts } from '../init/host.ts';
 import { shortName, unitObstacle } from '../init/plan.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { type Both, onBoth, peerOf, type RunningPair } from '../runner/running-pair.ts';
 import type { Held, Task, TaskContext, TaskStep } from '../runner/task.ts';
 import { cibShows } from '../runner/wait.ts';
+import { projectsOf, writeStep } from './compose-steps.ts';
 import { hostSteps, type UnitSurvey } from './host-steps.ts';
 import { additionReport, alreadyAdded, awaitAnchor, followStep, joinStep } from './join-steps.ts';
 import { groupLines, groupStep, type NewGroup, planGroup } from './new-group.ts';
@@ -47,6 +48,8 @@ interface ServicePlan extends Addition, Pick<ServiceRequest, 'unit' | 'url'> {
   readonly group?: NewGroup | undefined;
   /** The sentences on what restarts with the service. They are absent in the records of 1.2.0. */
   readonly restarts?: readonly string[];
+  /** By node, the Compose project for which the unit is written. */
+  readonly projects?: Record<string, NewProject>;
 }
 
 /** A unit of Type=simple counts as started before its program has read its configuration. */
@@ -79,6 +82,7 @@ function hostChanges(context: TaskContext, plan: ServicePlan): TaskStep[] {
   const { unit, former } = plan;
   const on = (node: string) => pair.on(node, hostSteps);
   return [
+    ...(plan.projects ? [writeStep(context, unit, plan.projects)] : []),
     {
       title: `Disable the start of ${unit} at boot on both hosts`,
       perform: () => onBoth(pair, hostSteps, (steps) => steps.setEnabled({ unit, isEnabled: false })),
@@ -176,6 +180,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
         .filter((one) => one.isActive && one.node !== node)
         .map((one) => `It runs on ${one.node} now, and is stopped there. Its data on that host is not copied.`),
       ...(unit.endsWith('.timer') ? [timerText] : []),
+      ...new Set(surveys.value.flatMap((one) => one.unit.warnings ?? [])),
       ...(reservedIds.includes(name) ? [`To take it out again, run "pairbeat remove service ${name}".`] : []),
       ...new Set(surveys.value.flatMap(freeTriggers).map((one) => `${one.id} must stay stopped on the passive host.`)),
       ...(status.ok && status.value.unitGuard?.isOn === false
@@ -187,7 +192,18 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     const turnsRehearsalOn = await isRehearsalUnchosen(pair);
     const restarts = group ? groupLines(group) : restartLines(situation.value, addition);
     return success({
-      plan: { ...addition, unit, url: wanted, node, former, warnings, turnsRehearsalOn, group, restarts },
+      plan: {
+        ...addition,
+        unit,
+        url: wanted,
+        node,
+        former,
+        warnings,
+        turnsRehearsalOn,
+        group,
+        restarts,
+        ...projectsOf(pair, surveys.value),
+      },
     });
   },
   describe: (plan) => ({

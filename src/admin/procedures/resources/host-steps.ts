@@ -4,6 +4,7 @@ import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { setGivenBack } from '../../../io/agents/given-back-units.ts';
 import { guardDropIn } from '../../local/unit-guard/guard-files.ts';
+import { stopEarlierContainers, surveyUnit } from '../init/compose-unit.ts';
 import type { HostNetworks, UnitFacts } from '../init/host.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
 import { hostNetwork } from '../init/host-network.ts';
@@ -69,12 +70,12 @@ export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
   name: 'resources',
   on: ({ node, runDir }) => ({
     async survey({ unit, configured }) {
-      const units = await readUnits(run, [unit, ...configured]);
-      if (!units.ok) return units;
-      const [own, ...others] = units.value;
-      const triggers = await readUnits(run, own!.triggeredBy.match(/\S+/g) ?? []);
+      const [own, others] = await Promise.all([surveyUnit(run, unitDir, unit), readUnits(run, configured)]);
+      if (!own.ok) return { ok: false, problem: { ...own.problem, fields: { node, ...own.problem.fields } } };
+      if (!others.ok) return others;
+      const triggers = await readUnits(run, own.value.triggeredBy.match(/\S+/g) ?? []);
       return triggers.ok
-        ? success({ unit: own!, triggers: triggers.value, mainNames: others.map(({ id }) => id) })
+        ? success({ unit: own.value, triggers: triggers.value, mainNames: others.value.map(({ id }) => id) })
         : triggers;
     },
     async setEnabled({ unit, isEnabled }) {
@@ -90,7 +91,8 @@ export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
     async stop({ unit }) {
       const facts = await readUnit(run, unit);
       if (!facts.ok) return facts;
-      const own = await runEach(run, facts.value.isActive ? [systemctl('stop', unit)] : []);
+      const stopped = await runEach(run, facts.value.isActive ? [systemctl('stop', unit)] : []);
+      const own = stopped.ok ? await stopEarlierContainers(unitDir, unit) : stopped;
       const triggered = own.ok ? await runningTriggered(run, [facts.value]) : own;
       if (!triggered.ok) return triggered;
       await run(systemctl('reset-failed', unit));

@@ -12,6 +12,7 @@ import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth, peerOf } from '../runner/running-pair.ts';
 import type { Notes, Summary, TaskContext, TaskStep } from '../runner/task.ts';
 import { awaitCib, checkOnline, cibShows, waitFor } from '../runner/wait.ts';
+import { releaseSteps } from './compose-steps.ts';
 import { awaitDeleted, withoutResources } from './delete.ts';
 import {
   areDeleted,
@@ -335,6 +336,7 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
       title: `Remove the requests of ${namesOf(units)}`,
       perform: () => replaceRequests(context, unitNames),
     },
+    ...releaseSteps(context, units),
   ];
   return steps.filter((step) => step !== false);
 }
@@ -348,6 +350,10 @@ export function removalReport({ resources }: Pick<Removal, 'resources'>, { pair 
     const other = peerOf(pair, node);
     if (isData(removed)) return removalOf(removed).report(removed, node, other, notes);
     const state = notes.get(`running ${id}`) === 'true' ? 'runs' : 'is stopped';
+    if (notes.get(`compose ${id}`) !== undefined)
+      return [
+        `The project of ${removed.unit} ${state} on ${node}, where its own restart policies apply again. It is stopped on ${other}. The unit is removed.`,
+      ];
     const boot =
       notes.get(`enabled ${id}`) === 'true'
         ? 'starts at boot there'

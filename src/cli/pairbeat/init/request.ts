@@ -1,4 +1,5 @@
 /** Checks the arguments of `pairbeat init`, and asks for those that are missing. */
+import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { readAddress } from '../../../admin/procedures/init/networks.ts';
 import type { InitRequest } from '../../../admin/procedures/init/plan.ts';
@@ -55,9 +56,15 @@ export function readServiceAddress(text: string): Result<InitRequest['address']>
     : usage(`"${text}" is not a service address, such as 192.168.1.100 or fd00:1::100/64.`);
 }
 
+/** Returns the absolute path if the word names a Compose file. Its characters must be safe in a unit file. */
+export function composeFileOf(word: string): string | undefined {
+  return /^[^-].*\.ya?ml$/.test(word) && /^[\p{L}\p{N} _./@+-]+$/u.test(resolve(word)) ? resolve(word) : undefined;
+}
+
 export function readUnits(text: string): Result<string[]> {
-  const units = text.split(/[\s,]+/).filter((unit) => unit !== '');
-  const odd = units.find((unit) => !/^\w[\w.-]*(@\w[\w.-]*)?$/.test(unit));
+  const words = text.split(/[\s,]+/).filter((unit) => unit !== '');
+  const units = words.map((word) => composeFileOf(word) ?? word);
+  const odd = words.find((unit) => composeFileOf(unit) === undefined && !/^\w[\w.-]*(@\w[\w.-]*)?$/.test(unit));
   return odd === undefined ? success(units) : usage(`"${odd}" is not the name of a systemd unit, such as nginx.`);
 }
 

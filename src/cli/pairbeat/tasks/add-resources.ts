@@ -10,7 +10,7 @@ export const addService: TaskCommand<ServiceFlags> = {
   examples: ['add service shop', 'add service shop --before nginx', 'add service worker --with postgresql'],
   declare: (command) =>
     command
-      .argument('<unit>', 'a systemd unit that both hosts have')
+      .argument('<unit>', 'a systemd unit or a Compose file that both hosts have')
       .option('--with <name>', withText)
       .option('--before <name>', 'start before this member of the group (default: after all)')
       .option('--beside', "need only the group's address, and restart with no other service")

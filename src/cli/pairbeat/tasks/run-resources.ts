@@ -12,7 +12,7 @@ import type { ServiceAddress } from '../../../admin/setup-files.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { isUnitName } from '../../../core/config/parse/resource.ts';
 import { taskRecordName } from '../../../protocol/procedures.ts';
-import { readServiceAddress } from '../init/request.ts';
+import { composeFileOf, readServiceAddress } from '../init/request.ts';
 import { performTask, printResult } from './perform-task.ts';
 import type { TaskCall } from './task-command.ts';
 
@@ -37,10 +37,12 @@ const readAddress = (typed: string | undefined): Result<ServiceAddress> =>
   readServiceAddress(clean(typed).replace(/^\[(.*)\]/, '$1') || '""');
 
 export function readServiceRequest(typed: string | undefined, flags: ServiceFlags): Result<ServiceRequest> {
-  const [unit, url] = [clean(typed), optional(flags.url)];
+  const file = composeFileOf(clean(typed));
+  const [unit, url] = [file ?? clean(typed), optional(flags.url)];
   if (/@(\.\w+)?$/.test(unit))
     return usage(`${unit} is a template. Name an instance, such as ${unit.replace('@', '@main')}.`);
-  if (!isUnitName(unit)) return usage(`"${unit}" is not the name of a systemd unit, such as nginx.`);
+  if (file === undefined && !isUnitName(unit))
+    return usage(`"${unit}" is not the name of a systemd unit, such as nginx.`);
   if (url !== undefined && flags.request === false) return usage('--url excludes --no-request.');
   const checked = url === undefined ? undefined : checkUrl(url);
   if (checked?.ok === false) return checked;

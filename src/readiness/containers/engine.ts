@@ -1,0 +1,177 @@
+/** Asks Docker or podman about containers, images and Compose projects, with their own commands. */
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import type { Listener } from '../../io/system/listening-ports.ts';
+import type { ProgramEnd } from '../program.ts';
+
+/** Runs the engine's program, or Compose with the options that select one project. */
+export type Engine = (args: readonly string[], timeoutMs?: number) => Promise<ProgramEnd>;
+
+/** Its message is the end of what the engine has printed, which may quote private files. */
+export class EngineError extends Error {}
+
+export interface Container {
+  readonly id: string;
+  readonly name: string;
+  /** The service of the Compose project. It is empty for a container of `docker compose run`. */
+  readonly service: string;
+  readonly folder: string;
+  readonly state: string;
+  /** A paused or restarting container counts too. */
+  readonly isRunning: boolean;
+  readonly exitCode: number;
+  readonly isUnhealthy: boolean;
+  /** In the form that `--restart` takes. */
+  readonly policy: string;
+  readonly published: readonly Listener[];
+}
+
+export interface ProjectService {
+  readonly name: string;
+  readonly image: string;
+  /** The engine can pull or build the image at the start. */
+  readonly isObtainable: boolean;
+  readonly policy: string;
+  /** An exit with 0 completes it. */
+  readonly mayComplete: boolean;
+}
+
+export interface Project {
+  readonly name: string;
+  readonly services: readonly ProjectService[];
+}
+
+export interface Image {
+  readonly id: string;
+  readonly bytes: number;
+}
+
+interface Inspected {
+  readonly Id: string;
+  readonly Name: string;
+  readonly State: { Status: string; ExitCode: number; Health?: { Status?: string } | null };
+  readonly Config: { Labels?: Record<string, string> | null };
+  readonly HostConfig: { RestartPolicy?: { Name?: string; MaximumRetryCount?: number } | null };
+  readonly NetworkSettings?: { Ports?: Record<string, { HostIp: string; HostPort: string }[] | null> | null };
+}
+
+interface ConfiguredService {
+  readonly image?: string;
+  readonly build?: object;
+  readonly pull_policy?: string;
+  readonly restart?: string;
+  readonly scale?: number;
+  readonly deploy?: { replicas?: number; restart_policy?: { condition?: string } };
+  readonly depends_on?: Record<string, { condition?: string }>;
+  readonly ports?: unknown[];
+  readonly healthcheck?: { disable?: boolean };
+}
+
+const parseInspected: JsonParser<Inspected[]> = jsonParser({
+  type: 'array',
+  items: { type: 'object', required: ['Id', 'Name', 'State', 'Config', 'HostConfig'] },
+});
+const parseConfiguration: JsonParser<{ name: string; services: Record<string, ConfiguredService> }> = jsonParser({
+  type: 'object',
+  required: ['name', 'services'],
+  properties: { name: { type: 'string' }, services: { type: 'object', additionalProperties: { type: 'object' } } },
+});
+
+const label = 'com.docker.compose';
+export const projectFilter = (name: string): string => `label=${label}.project=${name}`;
+
+export async function ask(engine: Engine, args: readonly string[], timeoutMs?: number): Promise<string> {
+  const end = await engine(args, timeoutMs);
+  if (end.kind === 'exited' && end.exitCode === 0) return end.output;
+  if (end.kind === 'exited') throw new EngineError(end.errorOutput.trim().split('\n').slice(-2).join(' ').slice(-400));
+  throw new Error(end.kind === 'timeout' ? 'the container engine does not answer' : `docker or podman: ${end.reason}`);
+}
+
+function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings }: Inspected): Container {
+  const labels = Config.Labels ?? {};
+  const { Name: policy, MaximumRetryCount: retries } = HostConfig.RestartPolicy ?? {};
+  return {
+    id: Id,
+    name: Name.replace(/^\//, ''),
+    service: labels[`${label}.oneoff`] === 'True' ? '' : (labels[`${label}.service`] ?? ''),
+    folder: labels[`${label}.project.working_dir`] ?? '',
+    state: State.Status,
+    isRunning: /^(running|paused|restarting|stopping)$/.test(State.Status),
+    exitCode: State.ExitCode,
+    isUnhealthy: State.Health?.Status === 'unhealthy',
+    policy: (policy || 'no') + (retries ? `:${retries}` : ''),
+    published: Object.entries(NetworkSettings?.Ports ?? {}).flatMap(([port, bindings]) =>
+      (port.endsWith('/sctp') ? [] : (bindings ?? [])).map(({ HostIp, HostPort }) => ({
+        protocol: port.endsWith('/udp') ? ('udp' as const) : ('tcp' as const),
+        address: HostIp || '0.0.0.0',
+        port: Number(HostPort),
+      })),
+    ),
+  };
+}
+
+export async function listContainers(engine: Engine, filter: string, attempts: number = 3): Promise<Container[]> {
+  const ids = (await ask(engine, ['ps', '--all', '--quiet', '--no-trunc', '--filter', filter])).match(/\w+/g);
+  if (ids === null) return [];
+  try {
+    const parsed = parseInspected(await ask(engine, ['container', 'inspect', ...ids]));
+    if (parsed.ok) return parsed.value.map(containerOf).sort((left, right) => (left.name < right.name ? -1 : 1));
+    throw new Error('the answer of the container engine cannot be read');
+  } catch (error) {
+    // A container may have been removed between the two commands.
+    if (error instanceof EngineError && attempts > 1) return listContainers(engine, filter, attempts - 1);
+    throw error;
+  }
+}
+
+/** Returns undefined only if the engine says that it lacks the image. */
+export async function findImage(engine: Engine, name: string): Promise<Image | undefined> {
+  try {
+    const shown = await ask(engine, ['image', 'inspect', '--format', '{{.Id}} {{.Size}}', '--', name]);
+    const [id = '', bytes] = shown.trim().split(' ');
+    return { id: id.replace('sha256:', '').slice(0, 12), bytes: Number(bytes) };
+  } catch (error) {
+    if (error instanceof EngineError && /no such image|image not known/i.test(error.message)) return undefined;
+    throw error;
+  }
+}
+
+/** Compose prefers `deploy.restart_policy`, whose conditions have other names. */
+function policyOf({ restart = 'no', deploy }: ConfiguredService): string {
+  const condition = deploy?.restart_policy && (deploy.restart_policy.condition ?? 'any');
+  return condition === undefined ? restart : ({ any: 'always', none: 'no' }[condition] ?? condition);
+}
+
+/** Compose applies the override file, `.env` and the profiles. It needs no engine for that. */
+export async function readProject(compose: Engine): Promise<Project> {
+  const parsed = parseConfiguration(await ask(compose, ['config', '--format', 'json']));
+  if (!parsed.ok) throw new EngineError('"docker compose config" has printed no project');
+  const all = Object.entries(parsed.value.services);
+  const isAwaited = (name: string): boolean =>
+    all.some(([, other]) => other.depends_on?.[name]?.condition === 'service_completed_successfully');
+  const services = all
+    .filter(([, { scale, deploy }]) => (scale ?? deploy?.replicas) !== 0)
+    .map(([name, service]): ProjectService => {
+      const { image = `${parsed.value.name}-${name}`, build, pull_policy, ports = [], healthcheck } = service;
+      const policy = policyOf(service);
+      // A server that receives SIGTERM also exits with 0.
+      const isServer = /^(always|unless)/.test(policy) || ports.length > 0 || (healthcheck && !healthcheck.disable);
+      const isObtainable = build !== undefined || pull_policy !== 'never';
+      return { name, image, isObtainable, policy, mayComplete: isAwaited(name) || !isServer };
+    });
+  return { name: parsed.value.name, services };
+}
+
+/** Returns a clause about the first container that should serve and does not. */
+export function containerFault({ services }: Project, containers: readonly Container[]): string | undefined {
+  for (const { name, mayComplete } of services) {
+    const own = containers.filter(({ service }) => service === name);
+    if (own.length === 0 && !mayComplete) return `the service ${name} has no container`;
+    for (const one of own) {
+      if (one.state === 'exited' && one.exitCode === 0 && mayComplete) continue;
+      if (one.state === 'exited') return `the container ${one.name} has exited with ${one.exitCode}`;
+      if (one.state !== 'running') return `the container ${one.name} has the state "${one.state}"`;
+      if (one.isUnhealthy) return `the container ${one.name} is unhealthy`;
+    }
+  }
+  return containers.some(({ isRunning }) => isRunning) ? undefined : 'none of its containers runs';
+}
