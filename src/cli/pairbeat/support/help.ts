@@ -1,6 +1,7 @@
 /** `pairbeat help` with anything but a subcommand: lists all subcommands, and lists, searches and prints the manual. */
 import { type Command, Option } from 'commander';
 import { type ManualPage, readManual, topicOf } from '../../../admin/local/manual-pages.ts';
+import { describeLine } from '../../../messages/catalogue.ts';
 import { fail, succeed } from '../../common/report.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { table, wrap } from '../../common/text.ts';
@@ -40,7 +41,10 @@ function runHelp(session: QuerySession, subject: string, options: Options): numb
   const invocation = invocationOf(session, 'help', options);
   if (subject === '') return succeed(invocation, { commands: subcommandNames }, allCommandsText);
   const manual = readManual();
-  if (!manual.ok) return fail(invocation, manual.problem);
+  if (!manual.ok && (options.search || subject === 'topics')) return fail(invocation, manual.problem);
+  // A mistyped command has the same exit code with and without the manual.
+  if (!manual.ok)
+    return fail(invocation, { code: 'usage', fields: { reason: `${unknownCommand(subject)} ${describeLine(manual.problem)}` } });
   const tasks = chapters.flatMap((name) => manual.value.filter(({ topic }) => topic.split('/')[0] === name));
   const page = options.search ? undefined : pageNamed(subject, manual.value, tasks);
   if (page !== undefined) return succeed(invocation, { page }, () => pageText(terminal, page.markdown));

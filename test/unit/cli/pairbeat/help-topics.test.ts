@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { readManual } from '../../../../src/admin/local/manual-pages.ts';
 import type { Terminal } from '../../../../src/cli/common/terminal.ts';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
@@ -9,6 +9,8 @@ import { pageText } from '../../../../src/cli/pairbeat/support/page-text.ts';
 import { projectRoot } from '../../../support/project-root.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { run } from '../run-command.ts';
+
+vi.mock('../../../../src/admin/local/manual-pages.ts', { spy: true });
 
 const help = (...words: string[]) =>
   run((terminal) => runPairbeat(['help', ...words], terminal, { version: '7' } as PairbeatServices));
@@ -56,6 +58,12 @@ it('reports a manual that is not installed', () => {
   const folder = temporaryDirectory();
   for (const path of [folder, join(folder, 'gone')])
     expect(readManual(path)).toMatchObject({ problem: { code: 'manual-missing', fields: { folder: path } } });
+});
+
+it('takes an unknown command for wrong usage also without the manual', async () => {
+  const missing = readManual(temporaryDirectory());
+  vi.mocked(readManual).mockReturnValueOnce(missing).mockReturnValueOnce(missing);
+  expect([(await help('stauts')).code, (await help('topics')).code]).toEqual([64, 66]);
 });
 
 it('names the target of a link as a topic', async () => {
