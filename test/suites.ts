@@ -645,6 +645,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-data',
+    purpose: 'The plans and the status name data that would stay behind, and no logs or caches',
+    tier: 'release',
+    program: program('system/tasks/data.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'task-services',
     purpose: 'Services, addresses and a database are added and removed under clients, also with interruptions',
     tier: 'release',

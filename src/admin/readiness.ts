@@ -1,8 +1,10 @@
 /** Asks both nodes whether they could serve, for `pairbeat readiness` and before a planned move. */
 import { ask } from '../client/connection.ts';
+import { publicText } from '../core/base/public-text.ts';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { ClusterModel, ClusterResource } from '../protocol/cluster-model.ts';
 import { type Acceptance, isNamedBy, type ReadinessAnswer, readinessWaitMs } from '../protocol/readiness.ts';
+import type { StatusReport } from '../protocol/status.ts';
 
 const answerMarginMs = 10_000;
 
@@ -14,9 +16,18 @@ export const checkBeforeMove = (runDir: string): Promise<unknown> => checkReadin
 
 const differencesOf = ({ nodes }: ReadinessAnswer): string[] => [
   ...new Set(
-    nodes.flatMap(({ findings }) => findings.flatMap(({ differences = [], edits = [] }) => [...differences, ...edits])),
+    nodes.flatMap(({ findings }) =>
+      findings.flatMap(({ differences = [], edits = [], folder }) => [
+        ...differences,
+        ...edits,
+        ...(folder ? [folder] : []),
+      ]),
+    ),
   ),
 ];
+
+const foldersOf = ({ nodes }: ReadinessAnswer): string[] =>
+  nodes.flatMap(({ findings }) => findings.flatMap(({ folder }) => folder ?? []));
 
 /** Returns the names of the differences that have ended. */
 export async function acceptDifferences(runDir: string, { scope, names }: Acceptance): Promise<Result<string[]>> {
@@ -26,6 +37,11 @@ export async function acceptDifferences(runDir: string, { scope, names }: Accept
   const name = names.find((one) => !present.some((item) => isNamedBy(one, item)));
   if (scope === 'present' && name !== undefined && before.value.nodes.length === 2)
     return failure('readiness-no-such-difference', { name });
+  const folder = foldersOf(before.value).find((item) => names.some((one) => isNamedBy(one, item)));
+  if (scope === 'present' && folder !== undefined)
+    return failure('usage', {
+      reason: `To accept that the data in ${folder} stays behind in a failover, add --always.`,
+    });
   const after = await ask(
     runDir,
     'acceptDifferences',
@@ -35,6 +51,26 @@ export async function acceptDifferences(runDir: string, { scope, names }: Accept
   if (!after.ok) return after;
   const ended = present.filter((item) => !differencesOf(after.value).includes(item));
   return after.value.isCurrent || ended.length > 0 ? success(ended) : failure('readiness-unfinished');
+}
+
+/** Returns a warning for each folder with data whose resource has left it since `before`. */
+export async function dataLeftBehind(runDir: string, { readiness = [], cluster }: StatusReport): Promise<string[]> {
+  const serves = (model: ClusterModel | undefined, id: string | undefined, node: string): boolean =>
+    model?.resources.some((one) => one.id === id && one.servingOn.includes(node)) === true;
+  const atRisk = readiness.flatMap(({ node, findings }) =>
+    findings.flatMap(({ level, folder, resource }) =>
+      level === 'warning' && folder && serves(cluster, resource, node) ? [{ node, folder, resource }] : [],
+    ),
+  );
+  const now = atRisk.length === 0 ? undefined : await ask(runDir, 'status', {});
+  return atRisk
+    .filter(({ resource, node }) => now?.ok && !serves(now.value.cluster, resource, node))
+    .map(({ node, folder, resource }) =>
+      publicText(
+        `Warning: The data of ${resource} in ${folder} has stayed on ${node}, so its clients miss it now. "pairbeat status" shows your choices.`,
+        500,
+      ),
+    );
 }
 
 /** Returns why the node that does not serve this resource could not take it. */

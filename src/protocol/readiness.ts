@@ -24,6 +24,8 @@ export interface ReadinessFinding extends Finding {
   readonly summary?: string;
   /** The files that the running service has not loaded. */
   readonly edits?: readonly string[];
+  /** The folder whose data would stay behind in a failover. */
+  readonly folder?: string;
 }
 
 export const quoting = (finding: ReadinessFinding, output: string): ReadinessFinding => ({

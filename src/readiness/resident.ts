@@ -1,6 +1,6 @@
 /**
  * The process that stays after a run of the checks and performs the later ones, because the start of Node.js costs five times as
- * much as the checks. It also reports changes of the checked files. It serves one connection, and ends with it.
+ * much as the checks. It also watches the checked files, and the units' writes. It serves one connection, and ends with it.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,6 +8,7 @@ import { createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { listenAt } from '../io/system/listen.ts';
 import type { CheckOutcomes, FromResident } from '../protocol/readiness.ts';
+import { ClosedFiles } from './data/closed-files.ts';
 import { FileEvents } from './file-events.ts';
 import { parseCheckRequest, runChecks } from './run-checks.ts';
 
@@ -52,13 +53,16 @@ export async function serveChecks(socketPath: string): Promise<void> {
 function serve(daemon: Socket): void {
   const send = (message: FromResident): void => void daemon.write(`${JSON.stringify(message)}\n`);
   const events = new FileEvents(() => send({ type: 'changed' }));
+  const observer = new ClosedFiles();
   const leave = (): never => process.exit(0);
   daemon.on('close', leave);
+  // Nothing is watched before the first run.
+  send({ type: 'changed' });
   createInterface({ input: daemon })
     .on('error', leave)
     .on('line', async (line) => {
       const request = parseCheckRequest(line);
-      const outcomes = request.ok ? await runChecks(request.value) : leave();
+      const outcomes = request.ok ? await runChecks(request.value, observer) : leave();
       events.watch(Object.values(outcomes).flatMap((outcome) => ('error' in outcome ? [] : (outcome.inputs ?? []))));
       send({ type: 'result', outcomes, isLast: !shouldStay(outcomes) });
     });

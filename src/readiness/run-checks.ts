@@ -5,6 +5,8 @@ import type { Check, CheckContext } from './check.ts';
 import { checks } from './checks.ts';
 import { comparisonCheck } from './compare/comparison.ts';
 import { ignoredAfter, readRecord } from './compare/record.ts';
+import { dataCheck } from './data/check.ts';
+import type { ClosedFiles } from './data/closed-files.ts';
 import { rehearsalCheck } from './rehearsal/check.ts';
 import { surveyHost } from './survey.ts';
 import { userTestsCheck } from './user-tests.ts';
@@ -16,15 +18,16 @@ export const parseCheckRequest: JsonParser<CheckRequest> = jsonParser({
   required: ['self', 'peer', 'directories', 'resources', 'digestKeys', 'memories', 'fromPeer'],
 });
 
-export const runChecks = (request: CheckRequest): Promise<CheckOutcomes> =>
-  runAll(request).catch(({ message }: Error) => ({ systemd: { error: message } }));
+export const runChecks = (request: CheckRequest, observer?: ClosedFiles): Promise<CheckOutcomes> =>
+  runAll(request, observer).catch(({ message }: Error) => ({ systemd: { error: message } }));
 
-async function runAll(request: CheckRequest): Promise<CheckOutcomes> {
+async function runAll(request: CheckRequest, observer: ClosedFiles | undefined): Promise<CheckOutcomes> {
   const host = await surveyHost(request);
   const { hasDiskAlarm, isRequested, memories, fromPeer } = request;
   const isAlwaysAccepted = (name: string): boolean =>
     ignoredAfter(request.acceptance, readRecord(request.directories.stateDir).ignored).includes(name);
-  const outcomes = [...checks, userTestsCheck, comparisonCheck(request), rehearsalCheck(request.acceptance)].map(
+  const data = dataCheck(request.acceptance, observer);
+  const outcomes = [...checks, userTestsCheck, data, comparisonCheck(request), rehearsalCheck(request.acceptance)].map(
     async (check) => {
       const context = {
         ...host,

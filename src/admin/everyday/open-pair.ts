@@ -2,7 +2,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../../client/connection.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
-import { assumingReady, checkBeforeMove } from '../readiness.ts';
+import type { StatusReport } from '../../protocol/status.ts';
+import { assumingReady, checkBeforeMove, dataLeftBehind } from '../readiness.ts';
 import { haresourcesMode } from './haresources-mode.ts';
 import type { CommandContext, Pair } from './mode.ts';
 
@@ -17,9 +18,12 @@ export async function withPair<Value>(
   if (context.readiness === 'checked') await checkBeforeMove(context.runDir);
   const deadlineMs = Date.now() + Math.min(settleMsMax, context.timeoutMs);
   for (;;) {
-    const pair = await openPair(context);
+    const status = await ask(context.runDir, 'status', {});
+    if (!status.ok) return status;
+    const pair = await openPair(context, status.value);
     if (!pair.ok) return pair;
     const result = await operate(pair.value);
+    if (result.ok) for (const warning of await dataLeftBehind(context.runDir, status.value)) context.note(warning);
     const isRefused = !result.ok && ['move-refused', 'standby-refused'].includes(result.problem.code);
     const isSettling = pair.value.mode.isSettling || isReplicaReturning(pair.value);
     if (!isRefused || !isSettling || Date.now() >= deadlineMs) return result;
@@ -34,10 +38,8 @@ const isReplicaReturning = ({ before }: Pair): boolean =>
     ({ managed, replication }) => managed && ['unknown', 'catching-up', 'rewinding'].includes(replication?.state ?? ''),
   );
 
-async function openPair(context: CommandContext): Promise<Result<Pair>> {
-  const status = await ask(context.runDir, 'status', {});
-  if (!status.ok) return status;
-  const { node: self, cluster: before, resourceManager } = status.value;
+async function openPair(context: CommandContext, status: StatusReport): Promise<Result<Pair>> {
+  const { node: self, cluster: before, resourceManager } = status;
   if (before === undefined) return failure('command-not-applied', { node: self });
   const pair = { ...context, self, before: context.readiness === 'ignored' ? assumingReady(before) : before };
   // Only crm mode needs the scheduler, which takes long to load.

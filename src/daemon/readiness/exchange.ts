@@ -78,6 +78,7 @@ const parseBody: JsonParser<Body> = jsonParser({
               resource: text,
               output: text,
               summary: text,
+              folder: text,
               differences: { type: 'array', items: text },
             },
           },

@@ -11,6 +11,7 @@ import { initialSetting } from '../../../src/daemon/units/guard-request.ts';
 import { createDurableFiles } from '../../../src/io/files/durable-file.ts';
 import { readJournal, readSets, readState } from '../../../src/io/kept-files/records.ts';
 import { readRecord } from '../../../src/readiness/compare/record.ts';
+import { readDataFolders } from '../../../src/readiness/data/record.ts';
 import { readRehearsal } from '../../../src/readiness/rehearsal/record.ts';
 
 const everyFolder = (folder: string) => ({ haDir: folder, stateDir: folder, runDir: folder });
@@ -65,17 +66,18 @@ const readers: Readonly<Record<string, (folder: string) => unknown>> = {
   'files/undo.json': (stateDir) => readJournal({ stateDir }),
 };
 
-const rehearsalReaders: typeof readers = {
+const unreleasedReaders: typeof readers = {
   'rehearsal-setting.json': (stateDir) => readRehearsal(stateDir, 'setting'),
   'rehearsal-result.json': (stateDir) => readRehearsal(stateDir, 'result'),
   'rehearsal-accepted.json': (stateDir) => readRehearsal(stateDir, 'accepted'),
+  'data-folders.json': readDataFolders,
 };
 
 export const recordNames: readonly string[] = Object.keys(readers);
 /** Release 1.2.0 does not have these. */
-export const rehearsalRecordNames: readonly string[] = Object.keys(rehearsalReaders);
+export const unreleasedRecordNames: readonly string[] = Object.keys(unreleasedReaders);
 
 export async function expectOpensWhole(folder: string, name: string): Promise<void> {
   const written = JSON.parse(readFileSync(join(folder, name), 'utf8').replace(/^pairbeat-file .*\n/, ''));
-  expect(await (readers[name] ?? rehearsalReaders[name]!)(folder)).toEqual(written);
+  expect(await (readers[name] ?? unreleasedReaders[name]!)(folder)).toEqual(written);
 }

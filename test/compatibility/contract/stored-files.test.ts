@@ -28,7 +28,7 @@ import { defaultDirectories } from '../../../src/protocol/directories.ts';
 import { isPasswordOf, parseAccounts } from '../../../src/protocol/web-accounts.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { webPassword } from './caller.ts';
-import { expectOpensWhole, recordNames, rehearsalRecordNames } from './record-readers.ts';
+import { expectOpensWhole, recordNames, unreleasedRecordNames } from './record-readers.ts';
 import { unpackStoredFiles } from './releases.ts';
 import { releasesWith, scenarios } from './scenarios.ts';
 import { copiedFolder } from './steps.ts';
@@ -120,7 +120,7 @@ const readers: readonly (readonly [RegExp, (file: StoredFile) => void | Promise<
   ],
   [new RegExp(`^state/(${Object.keys(records).join('|')})$`), openRecord],
   [
-    new RegExp(`^state/(${[...recordNames, ...rehearsalRecordNames].join('|')})$`),
+    new RegExp(`^state/(${[...recordNames, ...unreleasedRecordNames].join('|')})$`),
     ({ path, stateDir }) => expectOpensWhole(stateDir, relative(stateDir, path)),
   ],
   [

@@ -72,6 +72,8 @@ export interface HostSurvey {
   readonly hasWatchdog: boolean;
   /** An administrator has turned the automatic rehearsal off, in an earlier pair whose state is still there. */
   readonly isRehearsalOff?: boolean;
+  /** The choices for each folder in which a unit keeps data. */
+  readonly dataChoices?: readonly string[];
   readonly run?: Run;
 }
 
@@ -102,6 +104,7 @@ export interface Host {
       readonly activeOnPeer: readonly string[];
       readonly rehearses?: boolean;
       readonly projects?: readonly NewProject[];
+      readonly judgesData?: boolean;
     }
   >;
   readonly openFirewall: Step<readonly FirewallBlock[]>;

@@ -13,6 +13,7 @@ import { surveyServices } from '../../local/service-survey.ts';
 import { localNode } from '../witness/local-node.ts';
 import { answerStep } from '../witness/remote-node.ts';
 import { surveyUnits } from './compose-unit.ts';
+import { dataChoices } from './data-choices.ts';
 import type { Host } from './host.ts';
 import { HostChanges, type HostPlaces } from './host-changes.ts';
 import { type HostNetwork, hostNetwork } from './host-network.ts';
@@ -115,6 +116,7 @@ export function localHost(
         existing,
         hasWatchdog: existsSync('/dev/watchdog'),
         isRehearsalOff: isChosen(rehearsal) && !rehearsal.isOn,
+        dataChoices: await dataChoices(run, units.value, places),
         ...(authkeys !== undefined && { authkeys }),
         ...(record !== undefined && { run: { id: record.id, stage: record.stage, purpose: record.purpose } }),
       });

@@ -255,7 +255,7 @@ function stepsOf(setup: Setup, parts: InitParts): Step[] {
 
 async function begin(setup: Setup, parts: InitParts): Promise<RunResult<unknown>> {
   const { pair, plan, facts } = setup;
-  const run = { id: randomUUID(), purpose: plan.purpose, rehearses: plan.rehearses };
+  const run = { id: randomUUID(), purpose: plan.purpose, rehearses: plan.rehearses, judgesData: true };
   const begun = await onBoth(pair, (host, side) =>
     host.begin({
       ...run,

@@ -2,9 +2,11 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { newId } from '../../../core/cib/ids.ts';
 import { rehearsalPlanText } from '../../../protocol/rehearsal-view.ts';
+import { isDataJudged } from '../../../readiness/data/record.ts';
 import { checkUrl } from '../../requests.ts';
 import { findDefinition, withoutInstanceNumber } from '../../resources.ts';
 import { type ServiceAddress, unitPrimitive } from '../../setup-files.ts';
+import { startJudgingData, withChoiceHint } from '../init/data-choices.ts';
 import type { NewProject, UnitFacts } from '../init/host.ts';
 import { shortName, unitObstacle } from '../init/plan.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -27,7 +29,7 @@ import {
 } from './place.ts';
 import { isRehearsalUnchosen, rehearsalStep } from './rehearsal-step.ts';
 import { restartLines } from './restart-text.ts';
-import { readSituation, stateOf, unitOf } from './situation.ts';
+import { mountPointsOf, readSituation, stateOf, unitOf } from './situation.ts';
 import { requestStep } from './unit-request.ts';
 
 export interface ServiceRequest extends PlaceRequest {
@@ -50,6 +52,7 @@ interface ServicePlan extends Addition, Pick<ServiceRequest, 'unit' | 'url'> {
   readonly restarts?: readonly string[];
   /** By node, the Compose project for which the unit is written. */
   readonly projects?: Record<string, NewProject>;
+  readonly judgesData?: boolean;
 }
 
 /** A unit of Type=simple counts as started before its program has read its configuration. */
@@ -58,10 +61,15 @@ const watchMs = 3000;
 const timerText =
   'If the timer has Persistent=true, a finished run is not repeated on the other host, and a missed one is made up. A run that a crash or a move interrupts may be repeated, so the job must tolerate that.';
 
-async function survey(pair: RunningPair, unit: string, configured: string[]): Promise<Result<Both<UnitSurvey>>> {
-  const found = await onBoth(pair, hostSteps, (steps) => steps.survey({ unit, configured }));
+async function survey(
+  pair: RunningPair,
+  unit: string,
+  configured: string[],
+  mounts: string[] = [],
+): Promise<Result<Both<UnitSurvey>>> {
+  const found = await onBoth(pair, hostSteps, (steps) => steps.survey({ unit, configured, mounts }));
   const isUnknown = found.ok && found.value.every((one) => one.unit.load === 'not-found');
-  return isUnknown && unit !== unit.toLowerCase() ? survey(pair, unit.toLowerCase(), configured) : found;
+  return isUnknown && unit !== unit.toLowerCase() ? survey(pair, unit.toLowerCase(), configured, mounts) : found;
 }
 
 const freeTriggers = ({ triggers, mainNames }: UnitSurvey): UnitFacts[] =>
@@ -135,6 +143,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       pair,
       request.unit,
       units.map((resource) => unitOf(resource)!),
+      mountPointsOf(situation.value),
     );
     if (!surveys.ok) return surveys;
     const [{ unit: facts, mainNames }] = surveys.value;
@@ -181,6 +190,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
         .map((one) => `It runs on ${one.node} now, and is stopped there. Its data on that host is not copied.`),
       ...(unit.endsWith('.timer') ? [timerText] : []),
       ...new Set(surveys.value.flatMap((one) => one.unit.warnings ?? [])),
+      ...withChoiceHint(surveys.value.flatMap(({ dataChoices = [] }) => dataChoices)),
       ...(reservedIds.includes(name) ? [`To take it out again, run "pairbeat remove service ${name}".`] : []),
       ...new Set(surveys.value.flatMap(freeTriggers).map((one) => `${one.id} must stay stopped on the passive host.`)),
       ...(status.ok && status.value.unitGuard?.isOn === false
@@ -191,6 +201,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     const wanted = request.url ?? (unit.endsWith('.service') ? undefined : false);
     const turnsRehearsalOn = await isRehearsalUnchosen(pair);
     const restarts = group ? groupLines(group) : restartLines(situation.value, addition);
+    const judgesData = !isDataJudged(pair.directories.stateDir);
     return success({
       plan: {
         ...addition,
@@ -200,6 +211,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
         former,
         warnings,
         turnsRehearsalOn,
+        judgesData,
         group,
         restarts,
         ...projectsOf(pair, surveys.value),
@@ -212,6 +224,9 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       ...(plan.restarts ?? []),
       ...plan.warnings,
       ...(plan.turnsRehearsalOn ? [rehearsalPlanText] : []),
+      ...(plan.judgesData
+        ? ['From now on, data of any service that would stay behind makes the status DEGRADED.']
+        : []),
     ],
     data: { id: plan.primitive.id, unit: plan.unit, with: plan.place.name, node: plan.node, notes: plan.warnings },
   }),
@@ -225,5 +240,12 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     joinStep(context, plan),
     ...(plan.turnsRehearsalOn ? [rehearsalStep(context)] : []),
   ],
-  report: (plan, context) => additionReport(context, plan, plan.unit),
+  async report(plan, context) {
+    // It is no step, because the peer adopts the setting, and so it cannot be undone.
+    const judged = plan.judgesData
+      ? await startJudgingData(context.pair.nodes[0], context.pair.directories)
+      : undefined;
+    if (judged?.ok === false) context.warn(judged.problem);
+    return additionReport(context, plan, plan.unit);
+  },
 };

@@ -5,6 +5,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { setGivenBack } from '../../../io/agents/given-back-units.ts';
 import { guardDropIn } from '../../local/unit-guard/guard-files.ts';
 import { stopEarlierContainers, surveyUnit } from '../init/compose-unit.ts';
+import { dataChoices } from '../init/data-choices.ts';
 import type { HostNetworks, UnitFacts } from '../init/host.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
 import { hostNetwork } from '../init/host-network.ts';
@@ -27,12 +28,17 @@ export interface UnitSurvey {
   readonly triggers: readonly UnitFacts[];
   /** The main name of each of the `configured` units. */
   readonly mainNames: readonly string[];
+  /** The choices for each folder in which it keeps data. A host of 1.2.0 does not look for them. */
+  readonly dataChoices?: readonly string[];
 }
 
 type UnitStep<Input = unknown, Answer = void> = NodeStep<{ readonly unit: string } & Input, Answer>;
 
 export interface HostSteps {
-  readonly survey: UnitStep<{ readonly configured: readonly string[] }, UnitSurvey>;
+  readonly survey: UnitStep<
+    { readonly configured: readonly string[]; readonly mounts?: readonly string[] },
+    UnitSurvey
+  >;
   /** Returns whether the unit is enabled afterwards. One that is missing, masked or static is not. */
   readonly setEnabled: UnitStep<{ readonly isEnabled: boolean }, boolean>;
   /** Fails with the unit's log unless the unit keeps running for `watchMs`. */
@@ -68,15 +74,16 @@ async function start(run: RunProgram, node: string, unit: string, watchMs: numbe
 
 export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
   name: 'resources',
-  on: ({ node, runDir }) => ({
-    async survey({ unit, configured }) {
+  on: ({ node, runDir, haDir, stateDir }) => ({
+    async survey({ unit, configured, mounts = [] }) {
       const [own, others] = await Promise.all([surveyUnit(run, unitDir, unit), readUnits(run, configured)]);
       if (!own.ok) return { ok: false, problem: { ...own.problem, fields: { node, ...own.problem.fields } } };
       if (!others.ok) return others;
       const triggers = await readUnits(run, own.value.triggeredBy.match(/\S+/g) ?? []);
-      return triggers.ok
-        ? success({ unit: own.value, triggers: triggers.value, mainNames: others.value.map(({ id }) => id) })
-        : triggers;
+      if (!triggers.ok) return triggers;
+      const choices = await dataChoices(run, [own.value], { runDir, haDir, stateDir }, mounts);
+      const mainNames = others.value.map(({ id }) => id);
+      return success({ unit: own.value, triggers: triggers.value, mainNames, dataChoices: choices });
     },
     async setEnabled({ unit, isEnabled }) {
       const before = await readUnit(run, unit);

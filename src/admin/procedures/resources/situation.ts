@@ -1,5 +1,7 @@
 /** Reads the resources of the running pair, and finds the one that an administrator has named. */
+import { mountPointOf } from '../../../core/agent-kit/traits.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { primitiveWithId } from '../../../core/cib/lookup.ts';
 import type { Cib, ResourceDefinition } from '../../../core/cib/model.ts';
 import { unitName } from '../../../io/agents/systemctl.ts';
 import type { ClusterModel, ClusterResource } from '../../../protocol/cluster-model.ts';
@@ -24,6 +26,14 @@ export const stateOf = ({ resources }: ClusterModel, id: string): ClusterResourc
 
 export const unitOf = ({ agent }: ClusterResource): string | undefined =>
   unitName(/^(?:systemd|service|lsb):(.+)$/.exec(agent)?.[1]);
+
+/** Returns the folders that the resources mount. */
+export const mountPointsOf = ({ cib, cluster }: Situation): string[] =>
+  cluster.resources.flatMap(({ id, agent }) => {
+    const pairs = primitiveWithId(cib, withoutInstanceNumber(id))?.params.flatMap((set) => set.pairs) ?? [];
+    const parameters = Object.fromEntries(pairs.map(({ name, value }) => [name, value ?? '']));
+    return mountPointOf({ kind: 'call', type: agent, args: [] }, parameters) ?? [];
+  });
 
 export const withAddress = ({ resources }: ClusterModel, ip: string): ClusterResource | undefined =>
   resources.find(({ address = '' }) => readAddress(address)?.ip === ip);

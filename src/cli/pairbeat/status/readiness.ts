@@ -18,6 +18,7 @@ interface Options extends CommonOptions {
   readonly always?: boolean;
   readonly undo?: boolean;
   readonly rehearsal: boolean;
+  readonly judgeData?: boolean;
 }
 
 export function addReadiness(program: Command, session: Session): void {
@@ -25,9 +26,10 @@ export function addReadiness(program: Command, session: Session): void {
     .command('readiness')
     .addArgument(new Argument('[action]', 'accept differences between the hosts').choices(['accept']))
     .argument('[names...]', `the files, folders or settings to accept (default: all that differ), or ${bootItem}`)
-    .option('--always', 'with accept: also accept later changes of the named items')
+    .option('--always', 'with accept: also accept later changes of the named items, or the loss of their data')
     .addOption(new Option('--undo', 'with accept: report the differences again').conflicts('always'))
     .option('--no-rehearsal', 'do not rehearse the takeover first, although the pair does so by itself')
+    .option('--judge-data', 'from now on, let data that would stay behind make the status DEGRADED, as on a new pair')
     .description('check now whether each node could serve, and compare the hosts; this changes nothing')
     .addHelpText(
       'after',
@@ -54,13 +56,22 @@ async function rehearseIfOn(invocation: Invocation, directories: Directories, is
   if (!rehearsed.ok) warn(invocation, `the last rehearsal counts. ${describeLine(rehearsed.problem)}`);
 }
 
+async function startJudging(directories: Directories): Promise<Result<void>> {
+  const status =
+    process.getuid?.() === 0 ? await ask(directories.runDir, 'status', {}) : failure('procedure-needs-root');
+  const { startJudgingData } = await import('../../../admin/procedures/init/data-choices.ts');
+  return status.ok ? startJudgingData(status.value.node, directories) : status;
+}
+
 async function check(
   invocation: Invocation,
   directories: Directories,
-  { always, undo, rehearsal }: Options,
+  { always, undo, rehearsal, judgeData }: Options,
 ): Promise<Result<number>> {
   const { runDir } = directories;
   if (always || undo) return failure('usage', { reason: '--always and --undo belong to "pairbeat readiness accept".' });
+  const judged = judgeData ? await startJudging(directories) : undefined;
+  if (judged?.ok === false) return judged;
   await rehearseIfOn(invocation, directories, rehearsal);
   const answer = await checkReadiness(runDir);
   if (!answer.ok) return answer;
@@ -82,7 +93,7 @@ function lastingText(scope: 'always' | 'none', names: readonly string[]): string
   const items = names.filter((name) => name !== bootItem).join(', ');
   const [ofItems, warns] =
     scope === 'always'
-      ? [`The hosts may now always differ in ${items}.`, 'no longer warns']
+      ? [`The hosts may now always differ in ${items}. Any data there stays behind in a failover.`, 'no longer warns']
       : [`No difference in ${items} is accepted now.`, 'warns again'];
   const ofBoot = `The status ${warns} if ${bootItem} is not enabled at boot.`;
   return [...(items === '' ? [] : [ofItems]), ...(names.includes(bootItem) ? [ofBoot] : [])].join(' ');
@@ -97,10 +108,10 @@ async function accept(
   invocation: Invocation,
   runDir: string,
   names: string[],
-  { always, undo, rehearsal }: Options,
+  { always, undo, rehearsal, judgeData }: Options,
 ): Promise<Result<number>> {
-  if (!rehearsal)
-    return failure('usage', { reason: '--no-rehearsal belongs to "pairbeat readiness" without "accept".' });
+  const misplaced = judgeData ? '--judge-data' : rehearsal ? undefined : '--no-rehearsal';
+  if (misplaced) return failure('usage', { reason: `${misplaced} belongs to "pairbeat readiness" without "accept".` });
   if (always && names.length === 0)
     return failure('usage', { reason: '--always needs the name of a file, folder or setting.' });
   const scope = always ? 'always' : undo ? 'none' : 'present';

@@ -1,0 +1,78 @@
+/** Names the folders in which a unit has written data that would not follow it to the peer. */
+import { isWithin } from '../../core/kept-files/entries.ts';
+import type { Acceptance, ReadinessFinding } from '../../protocol/readiness.ts';
+import type { Check, CheckContext, Service } from '../check.ts';
+import { propertyOf } from '../unit-properties.ts';
+import { choicesText, localDisks, namedFoldersMax, outermost } from './choices.ts';
+import type { ClosedFile, ClosedFiles } from './closed-files.ts';
+import { entryAt, type IsLocal, withFolder } from './data-files.ts';
+import { presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
+import { type DataFolder, isDataJudged, judgeData, readDataFolders, writeDataFolders } from './record.ts';
+
+const foldersMax = 64;
+const judged = 'judged';
+
+const nameOf = ({ properties, unit }: Service): string => propertyOf(properties, 'Id') || unit;
+
+function foldersOf(service: Service, closed: readonly ClosedFile[], isLocal: IsLocal): DataFolder[] {
+  const { properties, isActive } = service;
+  const users = closed.length === 0 ? [] : usersOf(processesOf(properties));
+  // The file of a process that has ended is recognized by its owner or its place.
+  const isOwn = ({ unit, uid, path }: ClosedFile): boolean =>
+    unit === undefined
+      ? isActive && (users.includes(uid) || stateFoldersOf(properties).some((folder) => isWithin(folder, path)))
+      : unit === nameOf(service);
+  const written = closed.filter((file) => isOwn(file) && isLocal(file.path)).map(({ path }) => withFolder(path));
+  const found = [...(isActive ? presentData(properties, isLocal) : []), ...written];
+  return found.map((one) => ({ ...one, unit: nameOf(service) }));
+}
+
+/** A folder stays known while it exists, because a service may write only once a day. */
+function update(
+  { services, directories }: CheckContext,
+  closed: readonly ClosedFile[],
+  isLocal: IsLocal,
+): DataFolder[] {
+  const stored = readDataFolders(directories.stateDir);
+  const known = stored.filter(({ file, folder }) => isLocal(file) && entryAt(folder) !== undefined);
+  const found = services.flatMap((service) => foldersOf(service, closed, isLocal));
+  // A unit that is stopped on purpose is not listed, but keeps its folders.
+  const folders = [...new Set([...known, ...found].map(({ unit }) => unit))]
+    .flatMap((name) => outermost([...known, ...found].filter(({ unit }) => unit === name)))
+    .slice(-foldersMax);
+  try {
+    if (JSON.stringify(folders) !== JSON.stringify(stored)) writeDataFolders(directories.stateDir, folders);
+  } catch {
+    // A full disk has its own finding, and the folders are still reported.
+  }
+  return folders;
+}
+
+/** Without the observer, the check misses the files that a unit closes at once. */
+export const dataCheck = (
+  acceptance: Acceptance | undefined,
+  observer?: Pick<ClosedFiles, 'observe' | 'take'>,
+): Check => ({
+  name: 'data',
+  run(context) {
+    const { services, directories, fromPeer } = context;
+    if (fromPeer === judged && !isDataJudged(directories.stateDir)) judgeData(directories.stateDir);
+    const isJudged = isDataJudged(directories.stateDir);
+    const forPeer = isJudged ? judged : '';
+    if (services.length === 0) return { checked: [], findings: [], forPeer };
+    const { mountPoints, isLocal } = localDisks(context, acceptance);
+    observer?.observe(services.map(nameOf), mountPoints);
+    const folders = update(context, observer?.take() ?? [], isLocal);
+    const hint = isJudged ? '' : ' After "pairbeat readiness --judge-data", this makes the status DEGRADED.';
+    const findings = folders.flatMap(({ unit, folder }): ReadinessFinding[] => {
+      const resource = services.find((service) => nameOf(service) === unit)?.id;
+      const text = choicesText(unit, folder) + hint;
+      return resource === undefined ? [] : [{ resource, level: isJudged ? 'warning' : 'note', text, folder }];
+    });
+    return {
+      checked: [...new Set(services.map(({ id }) => id))].map((resource) => ({ resource, what: 'written data' })),
+      findings: findings.slice(0, namedFoldersMax),
+      forPeer,
+    };
+  },
+});

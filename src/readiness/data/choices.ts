@@ -1,0 +1,63 @@
+/** Finds the folders for which an administrator has not chosen what a failover does, and words the choices. */
+import { publicText } from '../../core/base/public-text.ts';
+import { isWithin } from '../../core/kept-files/entries.ts';
+import { refusalOf } from '../../core/kept-files/refusals.ts';
+import { orElse } from '../../io/health/kernel-files.ts';
+import { mountOf } from '../../io/health/volumes.ts';
+import { pathsOf, readSets } from '../../io/kept-files/records.ts';
+import { type Acceptance, isNamedBy } from '../../protocol/readiness.ts';
+import { ignoredAfter, readRecord } from '../compare/record.ts';
+import { mountsFor, type SandboxHost } from '../sandbox/sandbox.ts';
+import { parseProperties } from '../unit-properties.ts';
+import type { IsLocal } from './data-files.ts';
+import { presentData, stateFoldersOf } from './present-data.ts';
+
+/** Further folders are named when these are settled. */
+export const namedFoldersMax: number = 8;
+
+export interface LocalDisks {
+  readonly mountPoints: readonly string[];
+  readonly isLocal: IsLocal;
+}
+
+/** Returns the file systems that stay with this host. Copied and accepted paths do not count as local. */
+export function localDisks(host: SandboxHost, acceptance?: Acceptance): LocalDisks {
+  const accepted = ignoredAfter(acceptance, readRecord(host.directories.stateDir).ignored);
+  const { shown, hidden } = mountsFor(host);
+  const elsewhere = [...hidden, ...orElse([], () => pathsOf(readSets(host.directories)))];
+  const disks = shown.filter(({ type, isWritable }) => isWritable && !/^(tmpfs|ramfs)$/.test(type));
+  return {
+    mountPoints: disks.map(({ path }) => path),
+    isLocal: (path) =>
+      !elsewhere.some((top) => isWithin(top, path)) &&
+      disks.some((disk) => disk === mountOf(shown, path)) &&
+      !host.isOnClusterMount(path) &&
+      !accepted.some((name) => isNamedBy(name, path)),
+  };
+}
+
+/** Leaves out each folder that lies in another one, or repeats it. */
+export const outermost = <One extends { readonly folder: string }>(all: readonly One[]): One[] =>
+  all.filter(({ folder }, at) =>
+    all.every((other, otherAt) => (other.folder === folder ? otherAt >= at : !isWithin(other.folder, folder))),
+  );
+
+/** Returns the folders for the plan of a command. A unit that has never run has only declared its folders. */
+export function plannedFolders(shown: string, host: SandboxHost): string[] {
+  const { isLocal } = localDisks(host);
+  const properties = parseProperties(shown);
+  const declared = stateFoldersOf(properties).flatMap((folder) => (isLocal(folder) ? { folder } : []));
+  return outermost([...declared, ...presentData(properties, isLocal)])
+    .slice(0, namedFoldersMax)
+    .map(({ folder }) => folder);
+}
+
+/** The service has chosen the name, and root may paste the command into a shell. */
+const asArgument = (path: string): string => (/^[\w./@+-]+$/.test(path) ? path : 'FOLDER');
+
+export function choicesText(unit: string, folder: string): string {
+  const path = folder.length <= 70 ? asArgument(folder) : 'FOLDER';
+  const copy =
+    refusalOf(folder, []) === undefined ? `, copy files that rarely change with "pairbeat add files ${path}",` : '';
+  return `${unit} keeps data in ${publicText(folder, 200)}, which stays behind in a failover. Replicate it with "pairbeat add volume ${path} --device DEVICE"${copy} or accept the loss with "pairbeat readiness accept --always ${path}".`;
+}

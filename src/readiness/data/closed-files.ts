@@ -1,0 +1,114 @@
+/** Observes through fanotify(7) which data files the units write and close between two runs of the checks. */
+import { closeSync, constants, fstatSync, readlinkSync, readSync } from 'node:fs';
+import { endianness } from 'node:os';
+import { dirname } from 'node:path';
+import { orElse, textAt } from '../../io/health/kernel-files.ts';
+import { call } from '../sandbox/calls.ts';
+import { entryAt, isData } from './data-files.ts';
+
+export interface ClosedFile {
+  readonly path: string;
+  /** It is undefined if the process had ended before its control group was read. */
+  readonly unit: string | undefined;
+  readonly uid: number;
+}
+
+interface Pending {
+  readonly descriptor: number;
+  readonly unit: string | undefined;
+  readonly dueTick: number;
+}
+
+const [FAN_CLOEXEC, FAN_NONBLOCK, FAN_MARK_ADD, FAN_MARK_FILESYSTEM, FAN_CLOSE_WRITE] = [1, 2, 1, 0x100, 8];
+const isLittleEndian = endianness() === 'LE';
+const eventBytes = 24;
+const tickMs = 500;
+/** Further events are dropped, because each holds its file's disk space, and costs CPU time. */
+const eventsPerTick = 512;
+/** By then, a file has its final name, and a temporary one is deleted. */
+const settleTicks = 4;
+const foldersMax = 128;
+
+export class ClosedFiles {
+  readonly #buffer = Buffer.alloc(eventsPerTick * eventBytes);
+  /** Both have one file for each unit and folder. */
+  readonly #pending = new Map<string, Pending>();
+  readonly #settled = new Map<string, ClosedFile & { readonly inode: number }>();
+  #units: readonly string[] = [];
+  #mountPoints: readonly string[] = [];
+  #group: number | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #ticks = 0;
+
+  /** A file of these mounts stays open for some seconds, so none may be one that the cluster unmounts. */
+  observe(units: readonly string[], mountPoints: readonly string[]): void {
+    this.#units = units;
+    if (`${mountPoints}` === `${this.#mountPoints}`) return;
+    this.#mountPoints = mountPoints;
+    this.#subscribe();
+    for (const { descriptor } of this.#pending.values()) closeSync(descriptor);
+    this.#pending.clear();
+    clearInterval(this.#timer);
+    if (this.#group !== undefined) this.#timer = setInterval(() => this.#tick(), tickMs).unref();
+  }
+
+  /** Returns the files since the last call that still exist. */
+  take(): ClosedFile[] {
+    const files = [...this.#settled.values()].filter(({ path, inode }) => entryAt(path)?.ino === inode);
+    this.#settled.clear();
+    return files;
+  }
+
+  /** It also empties the queue. Without fanotify, as in a container, nothing is observed. */
+  #subscribe(): void {
+    if (this.#group !== undefined) closeSync(this.#group);
+    const init = (): number =>
+      call('int fanotify_init(uint, uint)', FAN_CLOEXEC | FAN_NONBLOCK, constants.O_RDONLY | constants.O_NONBLOCK);
+    const group = this.#mountPoints.length === 0 ? undefined : orElse(undefined, init);
+    const flags = FAN_MARK_ADD | FAN_MARK_FILESYSTEM;
+    for (const path of group === undefined ? [] : this.#mountPoints)
+      orElse(0, () => call('int fanotify_mark(int, uint, uint64, int, str)', group, flags, FAN_CLOSE_WRITE, -1, path));
+    this.#group = group;
+  }
+
+  #tick(): void {
+    this.#ticks += 1;
+    const length = orElse(0, () => readSync(this.#group ?? -1, this.#buffer, 0, this.#buffer.length, null));
+    const view = new DataView(this.#buffer.buffer, this.#buffer.byteOffset);
+    for (let at = 0; at < length; at += view.getUint32(at, isLittleEndian)) {
+      const [descriptor, pid] = [view.getInt32(at + 16, isLittleEndian), view.getInt32(at + 20, isLittleEndian)];
+      if (descriptor >= 0 && !orElse(false, () => this.#hold(descriptor, pid))) closeSync(descriptor);
+    }
+    if (length === this.#buffer.length) this.#subscribe();
+    for (const [key, { descriptor, unit, dueTick }] of this.#pending) {
+      if (dueTick > this.#ticks) break;
+      orElse(undefined, () => this.#settle(key, descriptor, unit));
+      closeSync(descriptor);
+      this.#pending.delete(key);
+    }
+  }
+
+  /** Returns whether it keeps the descriptor. The pid is 0 for a process outside this host's namespace. */
+  #hold(descriptor: number, pid: number): boolean {
+    const status = fstatSync(descriptor);
+    if (pid === 0 || !status.isFile() || status.nlink === 0 || this.#pending.size >= foldersMax) return false;
+    const path = readlinkSync(`/proc/self/fd/${descriptor}`);
+    // A mailbox gets its files from a folder named tmp, so the name is judged later.
+    if (!isData(`${dirname(dirname(path))}/file`)) return false;
+    const groups = /^0::(.*)/m.exec(textAt(`/proc/${pid}/cgroup`))?.[1]?.split(/\/| \(deleted\)/);
+    const unit = this.#units.find((name) => groups?.includes(name));
+    const key = `${unit} ${dirname(path)}`;
+    if ((groups !== undefined && unit === undefined) || this.#pending.has(key)) return false;
+    this.#pending.set(key, { descriptor, unit, dueTick: this.#ticks + settleTicks });
+    return true;
+  }
+
+  #settle(key: string, descriptor: number, unit: string | undefined): void {
+    const { nlink, ino, uid, mtimeMs, ctimeMs } = fstatSync(descriptor);
+    const path = readlinkSync(`/proc/self/fd/${descriptor}`);
+    // tar, rsync and the package managers give a file an earlier time.
+    const isInstalled = unit === undefined && ctimeMs - mtimeMs > settleTicks * tickMs;
+    if (nlink > 0 && !isInstalled && isData(path) && this.#settled.size < foldersMax)
+      this.#settled.set(key, { path, unit, uid, inode: ino });
+  }
+}

@@ -1,0 +1,39 @@
+/** Decides from a file's path whether it is data, and which folder an administrator would replicate for it. */
+import { lstatSync, type Stats } from 'node:fs';
+import { dirname } from 'node:path';
+import { orElse } from '../../io/health/kernel-files.ts';
+import { isLog, isVolatile } from '../units/provided-paths.ts';
+
+export interface WrittenFile {
+  readonly file: string;
+  readonly folder: string;
+}
+
+/** It returns false for a path that follows the service, or that both hosts share. Nobody enters such a path. */
+export type IsLocal = (path: string) => boolean;
+
+/** A container engine's own files follow from its images. */
+const ofTheHost = /^\/(proc|sys|dev|var\/(log|lib\/(systemd|sss|heartbeat|docker|containerd|containers|cni)))\//;
+const dispensableFolder = /\/([^/]*cache[^/]*|([^/]*[._-])?te?mp|logs?)\//i;
+const dispensableFile = /[._-](log[.-][^/]*|pid|lo?ck|te?mp|swp)$|\/(lock|pid)$/i;
+
+export const isData = (file: string): boolean =>
+  file.startsWith('/') &&
+  ![isVolatile, isLog].some((test) => test(file)) &&
+  ![ofTheHost, dispensableFolder, dispensableFile].some((pattern) => pattern.test(file));
+
+export const entryAt = (path: string): Stats | undefined =>
+  orElse(undefined, () => lstatSync(path, { throwIfNoEntry: false }));
+
+/** Returns the service's own folder below /var, or else the highest one that has the owner of the file's folder. */
+function folderOf(file: string): string {
+  const conventional = /^\/var\/(lib\/private|lib|spool|opt|local)\/[^/]+(?=\/)/.exec(file)?.[0];
+  if (conventional !== undefined) return conventional;
+  let folder = dirname(file);
+  const owner = entryAt(folder)?.uid;
+  while (owner && folder !== '/' && entryAt(dirname(folder))?.uid === owner) folder = dirname(folder);
+  // Nobody would replicate all of /etc or /var/lib.
+  return /^\/([^/]*|var\/(lib|spool))$/.test(folder) && !owner ? file : folder;
+}
+
+export const withFolder = (file: string): WrittenFile => ({ file, folder: folderOf(file) });

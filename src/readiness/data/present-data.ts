@@ -1,0 +1,82 @@
+/** Finds the data of a unit that is visible at one moment: the files that it has open for writing, and those in its own folders. */
+import { type Dirent, lstatSync, opendirSync, readlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { orElse, textAt } from '../../io/health/kernel-files.ts';
+import { propertyOf, type UnitProperties } from '../unit-properties.ts';
+import { listOf } from '../units/unit-files.ts';
+import { entryAt, type IsLocal, isData, type WrittenFile, withFolder } from './data-files.ts';
+
+const processesMax = 32;
+/** A server opens its data before its clients' sockets. */
+const descriptorsMax = 256;
+const entriesMax = 500;
+
+function processesIn(group: string): string[] {
+  const below = orElse([], () => firstEntries(group, entriesMax)).filter((entry) => entry.isDirectory());
+  const own = textAt(join(group, 'cgroup.procs')).match(/\d+/g) ?? [];
+  return [...own, ...below.flatMap(({ name }) => processesIn(join(group, name)))];
+}
+
+export function processesOf(properties: UnitProperties): string[] {
+  const group = propertyOf(properties, 'ControlGroup');
+  const found = group === '' ? [] : ['', '/unified'].flatMap((root) => processesIn(`/sys/fs/cgroup${root}${group}`));
+  return [...new Set([...listOf(properties, 'MainPID').filter(Number), ...found])].slice(0, processesMax);
+}
+
+/** Returns the users other than root as whom the processes run. */
+export const usersOf = (pids: readonly string[]): number[] =>
+  pids.flatMap((pid) => Number(/^Uid:\s+\d+\s+(\d+)/m.exec(textAt(`/proc/${pid}/status`))?.[1]) || []);
+
+function firstEntries(folder: string, count: number): Dirent[] {
+  const listing = opendirSync(folder);
+  const entries: Dirent[] = [];
+  try {
+    for (let entry = listing.readSync(); entry !== null && entries.length < count; entry = listing.readSync())
+      entries.push(entry);
+    return entries;
+  } finally {
+    listing.closeSync();
+  }
+}
+
+/** systemd has opened the first three descriptors. The path of a process in a container names no file of the host. */
+function filesOpenForWriting(pid: string, isLocal: IsLocal): string[] {
+  const folder = `/proc/${pid}/fd`;
+  return orElse([], () => firstEntries(folder, descriptorsMax)).flatMap(({ name }) =>
+    orElse([], () => {
+      const path = readlinkSync(join(folder, name));
+      const isWritten = Number(name) > 2 && isData(path) && (lstatSync(join(folder, name)).mode & 0o200) !== 0;
+      return isWritten && isLocal(path) && entryAt(path)?.isFile() ? [path] : [];
+    }),
+  );
+}
+
+/** With `DynamicUser=`, the folder in /var/lib is a link. */
+export const stateFoldersOf = (properties: UnitProperties): string[] =>
+  listOf(properties, 'StateDirectory').map(
+    (name) => `/var/lib${propertyOf(properties, 'DynamicUser') === 'yes' ? '/private' : ''}/${name.split(':')[0]}`,
+  );
+
+/** Returns one data file of the folder. It follows no link. */
+function dataIn(top: string, isLocal: IsLocal, isOwner: (uid: number) => boolean): WrittenFile[] {
+  const folders = isLocal(top) && entryAt(top)?.isDirectory() ? [top] : [];
+  let left = entriesMax;
+  for (const folder of folders)
+    for (const entry of orElse([], () => firstEntries(folder, left))) {
+      const file = join(folder, entry.name);
+      left -= 1;
+      if (entry.isDirectory() && isLocal(file)) folders.push(file);
+      else if (entry.isFile() && isData(file) && isLocal(file) && isOwner(entryAt(file)?.uid ?? 0))
+        return [{ folder: top, file }];
+    }
+  return [];
+}
+
+export function presentData(properties: UnitProperties, isLocal: IsLocal): WrittenFile[] {
+  const name = propertyOf(properties, 'Id').replace(/(@.*)?\.\w+$/, '');
+  // A package keeps files of root there too.
+  const conventional = [`/var/lib/${name}`, `/var/spool/${name}`].flatMap((top) => dataIn(top, isLocal, Boolean));
+  const declared = stateFoldersOf(properties).flatMap((top) => dataIn(top, isLocal, () => true));
+  const open = processesOf(properties).flatMap((pid) => filesOpenForWriting(pid, isLocal));
+  return [...declared, ...conventional, ...[...new Set(open)].map(withFolder)];
+}

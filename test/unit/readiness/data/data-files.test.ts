@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+import { choicesText, outermost } from '../../../../src/readiness/data/choices.ts';
+import { isData, withFolder } from '../../../../src/readiness/data/data-files.ts';
+
+it.each([
+  '/var/lib/misc/dnsmasq.leases',
+  '/var/lib/mosquitto/mosquitto.db',
+  '/var/lib/samba/private/passdb.tdb',
+  '/var/spool/postfix/deferred/4/4F1A2',
+  '/var/mail/office',
+  '/home/office/Maildir/new/1767.M1P2.node1',
+  '/var/www/shop/uploads/2027/01/logo.png',
+  '/srv/blog/catalog/templates/page.html',
+  '/opt/notes/db.sqlite3-wal',
+])('counts %s as data', (file) => expect(isData(file)).toBe(true));
+
+it.each([
+  '/var/log/nginx/access.log',
+  '/var/log/wtmp',
+  '/opt/shop/logs/2027-01-03.json',
+  '/opt/shop/error.log.1',
+  '/var/cache/apache2/mod_cache_disk/a/b.data',
+  '/data/nginx/proxy_cache/c/29/b7f5',
+  '/srv/shop/__pycache__/app.cpython-313.pyc',
+  '/var/lib/nginx/proxy_temp/1/0000000001',
+  '/tmp/upload',
+  '/run/shop/state',
+  '/var/lib/shop/shop.pid',
+  '/var/lib/shop/LOCK',
+  '/var/lib/containers/storage/db.sql',
+  'socket:[4711]',
+])('does not count %s', (file) => expect(isData(file)).toBe(false));
+
+it.each([
+  ['/var/lib/samba/private/passdb.tdb', '/var/lib/samba'],
+  ['/var/lib/private/notes/db', '/var/lib/private/notes'],
+  ['/absent/shop/db', '/absent/shop'],
+  ['/etc/shop.state', '/etc/shop.state'],
+  ['/var/lib/shop.db', '/var/lib/shop.db'],
+])('names for %s the folder %s', (file, folder) => expect(withFolder(file).folder).toBe(folder));
+
+it('names a folder once, and none that lies in another', () => {
+  const folders = ['/srv/a/b', '/srv/a', '/srv/ab', '/srv/a'].map((folder) => ({ folder }));
+  expect(outermost(folders)).toEqual([{ folder: '/srv/a' }, { folder: '/srv/ab' }]);
+});
+
+it('offers a copy only where "add files" allows one', () => {
+  expect(choicesText('shop.service', '/srv/shop')).toMatch(
+    /add volume \/srv\/shop .*add files \/srv\/shop".*--always \/srv\/shop"/,
+  );
+  expect(choicesText('mariadb.service', '/var/lib/mysql')).not.toContain('add files');
+});
+
+it("puts no service's odd name into a command", () => {
+  const text = choicesText('shop.service', '/srv/a;reboot\n');
+  expect(text.match(/"pairbeat [^"]*"/g)?.join()).not.toContain('reboot');
+  expect(text).not.toContain('\n');
+});

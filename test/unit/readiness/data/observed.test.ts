@@ -1,0 +1,138 @@
+import { spawnSync } from 'node:child_process';
+import * as fs from 'node:fs';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Acceptance } from '../../../../src/protocol/readiness.ts';
+import type { CheckContext } from '../../../../src/readiness/check.ts';
+import { dataCheck } from '../../../../src/readiness/data/check.ts';
+import { type ClosedFile, ClosedFiles } from '../../../../src/readiness/data/closed-files.ts';
+import { mountNamespace } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+import { contextOf, put, said, serviceOf } from '../units/fixture.ts';
+
+// Few other processes write to /dev/shm. Here it counts as a folder on a disk.
+vi.mock('../../../../src/readiness/data/data-files.ts', async (original) => {
+  const real = await original<{ isData: (file: string) => boolean }>();
+  return {
+    ...real,
+    isData: (file: string) => real.isData(file.replace(/^(?!\/dev\/shm)/, '/tmp').replace('/dev/shm', '/srv')),
+  };
+});
+vi.mock('../../../../src/readiness/sandbox/sandbox.ts', () => ({
+  mountsFor: () => ({ shown: [{ path: '/', type: 'ext4', isWritable: true }], hidden: [] }),
+}));
+
+let folder: string;
+beforeEach(() => {
+  folder = fs.mkdtempSync('/dev/shm/pairbeat-test-');
+});
+afterEach(() => fs.rmSync(folder, { recursive: true }));
+
+describe('the check of the data', () => {
+  let stateDir: string;
+  beforeEach(() => {
+    stateDir = temporaryDirectory();
+  });
+
+  async function check(closed: ClosedFile[], more: Partial<CheckContext> = {}, acceptance?: Acceptance) {
+    const services = [{ ...serviceOf(`MainPID=${process.pid}`), isActive: true }];
+    const directories = { haDir: stateDir, stateDir, runDir: stateDir };
+    const context = contextOf([], { services, directories, fromPeer: 'judged', ...more });
+    return said(await dataCheck(acceptance, { observe() {}, take: () => closed }).run(context));
+  }
+  const upload = (unit: string | undefined): ClosedFile => ({
+    path: put(`${folder}/uploads/a.png`, ''),
+    unit,
+    uid: 4711,
+  });
+
+  it('names a file that is open for writing, and no log or input', async () => {
+    const open = [
+      ['logs/out', 'w'],
+      ['pages/a', 'r'],
+      ['db/notes', 'r+'],
+    ].map(([name, flags]) => fs.openSync(put(`${folder}/${name}`, ''), flags!));
+    expect((await check([])).match(/^warning: shop.service keeps data in \S+/gm)).toEqual([
+      `warning: shop.service keeps data in ${folder}/db,`,
+    ]);
+    for (const descriptor of open) fs.closeSync(descriptor);
+  });
+
+  it('keeps a finding on a passive host, until its folder is deleted', async () => {
+    await check([upload('shop.service')]);
+    expect(await check([], { services: [serviceOf()] })).toContain(`${folder}/uploads`);
+    fs.rmSync(`${folder}/uploads`, { recursive: true });
+    expect(await check([])).toBe('');
+  });
+
+  it('ends a finding when a volume has the file, or the loss is accepted', async () => {
+    await check([upload('shop.service')]);
+    expect(await check([], { isOnClusterMount: (path) => path.endsWith('a.png') })).toBe('');
+    expect(await check([upload('shop.service')], {}, { scope: 'always', names: [`${folder}/`] })).toBe('');
+    expect(await check([upload('shop.service')], {}, { scope: 'present', names: [] })).toContain('warning');
+  });
+
+  it("ignores another unit's file, and that of an ended process of another user", async () => {
+    expect(await check([upload('backup.service'), upload(undefined)])).toBe('');
+  });
+
+  it('gives an upgraded pair a note, until either host judges the data', async () => {
+    expect(await check([upload('shop.service')], { fromPeer: undefined })).toMatch(/^note: .*--judge-data/);
+    await check([]);
+    expect(await check([], { fromPeer: undefined })).toMatch(/^warning: /);
+  });
+});
+
+describe('the observer of closed files', () => {
+  needs(mountNamespace);
+  const unit = /^0::.*\/(.*)/m.exec(fs.readFileSync('/proc/self/cgroup', 'utf8'))![1]!;
+  let observer: ClosedFiles;
+  const taken = (): string[] => {
+    vi.advanceTimersByTime(3000);
+    return observer
+      .take()
+      .flatMap((one) => (one.path.startsWith(folder) ? `${one.path.slice(folder.length)} ${one.unit === unit}` : []));
+  };
+
+  beforeEach(() => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    observer = new ClosedFiles();
+    observer.observe([unit], ['/dev/shm']);
+  });
+  afterEach(() => {
+    observer.observe([], []);
+    vi.useRealTimers();
+  });
+
+  it('reports a file under the name that it gets afterwards, and no deleted one', () => {
+    put(`${folder}/mail/tmp/1`, 'mail');
+    put(`${folder}/body/1`, 'request');
+    vi.advanceTimersByTime(500);
+    fs.renameSync(`${folder}/mail/tmp/1`, `${folder}/mail/1`);
+    fs.rmSync(`${folder}/body/1`);
+    expect(taken()).toEqual(['/mail/1 true']);
+    expect(taken()).toEqual([]);
+  });
+
+  it('reports the file of an ended process without a unit, unless it was unpacked', () => {
+    fs.mkdirSync(`${folder}/release`);
+    spawnSync('cp', ['/proc/version', `${folder}/upload`]);
+    spawnSync('cp', ['-p', '/bin/sh', `${folder}/release/sh`]);
+    expect(taken()).toEqual(['/upload false']);
+  });
+
+  it('ignores the processes of other units', () => {
+    observer.observe(['other.service'], ['/dev/shm']);
+    put(`${folder}/file`, '');
+    expect(taken()).toEqual([]);
+  });
+
+  it('drops a flood, keeps no descriptor of it, and goes on', () => {
+    const before = fs.readdirSync('/proc/self/fd').length;
+    for (let count = 0; count < 2000; count += 1) put(`${folder}/${count < 1000 ? 'cache' : 'dropped'}/${count}`, '');
+    expect(taken()).toEqual([]);
+    put(`${folder}/later`, '');
+    expect(taken()).toEqual(['/later true']);
+    expect(fs.readdirSync('/proc/self/fd')).toHaveLength(before);
+  });
+});
