@@ -10,6 +10,7 @@ import { type InitRecord, textAt } from './record.ts';
 /** The entries that init and a new daemon create. One that is missing here is only saved needlessly. */
 const ownNames: ReadonlySet<string> = new Set([
   'disk-probe',
+  'data-judged',
   ...['authkeys', 'witness', 'heartbeat.service', 'hb_generation', 'hb_uuid', 'pairbeat-identity', 'hostcache'],
   ...['delhostcache', 'crm', 'journal', 'alerts', 'fencing', 'fifo', 'reserve', 'spare', 'outbox', 'verdict'],
   ...[
@@ -34,6 +35,7 @@ const ownNames: ReadonlySet<string> = new Set([
       'compared',
       'rehearsal-setting',
       'rehearsal-result',
+      'data-folders',
     ],
   ].map((name) => `${name}.json`),
 ]);
