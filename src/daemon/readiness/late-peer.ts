@@ -6,5 +6,5 @@ import type { Engine } from '../../core/engine.ts';
 export function isTakeoverNear({ node, transport: { peer, options } }: Engine, nowUs: number): boolean {
   if (node.peer.presence !== 'up' || peer === undefined) return false;
   const { keepaliveMs } = options.timing;
-  return (nowUs - peer.lastHeardUs) / usPerMs > Math.max(1.5 * keepaliveMs, peer.deadtimeMs - 2 * keepaliveMs);
+  return (nowUs - node.peer.lastHeardUs) / usPerMs > Math.max(1.5 * keepaliveMs, peer.deadtimeMs - 2 * keepaliveMs);
 }

@@ -11,9 +11,12 @@ it.each([
 ])(
   'with a keepalive of %i ms and a deadtime of %i, %i ms without a peer that is %s foresee a takeover: %s',
   (keepaliveMs, deadtimeMs, silentMs, presence, expected) => {
-    const transport = { peer: { deadtimeMs, lastHeardUs: 7_000_000 }, options: { timing: { keepaliveMs } } };
-    expect(isTakeoverNear({ node: { peer: { presence } }, transport } as never, 7_000_000 + silentMs * 1000)).toBe(
-      expected,
-    );
+    const transport = { peer: { deadtimeMs }, options: { timing: { keepaliveMs } } };
+    expect(
+      isTakeoverNear(
+        { node: { peer: { presence, lastHeardUs: 7_000_000 } }, transport } as never,
+        7_000_000 + silentMs * 1000,
+      ),
+    ).toBe(expected);
   },
 );
