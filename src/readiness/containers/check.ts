@@ -62,6 +62,12 @@ async function surveyContainers(services: readonly Service[], show: typeof showU
   return (await Promise.all(services.map((service) => surveyed.get(service)))).flatMap((one) => one ?? []);
 }
 
+/** An engine that fails has its finding in the check of the containers. */
+export async function writableMountsOf(service: Service): Promise<string[]> {
+  const [one] = await surveyContainers([service], showUnits).catch(() => []);
+  return one?.containers?.flatMap(({ writable }) => writable) ?? [];
+}
+
 const projectsOf = (surveys: readonly Survey[]): Projects =>
   Object.fromEntries(surveys.flatMap(({ service, project }) => (project ? [[service.unit, project]] : [])));
 

@@ -23,6 +23,8 @@ export interface Container {
   /** In the form that `--restart` takes. */
   readonly policy: string;
   readonly published: readonly Listener[];
+  /** The paths on the host of its writable bind mounts and volumes. */
+  readonly writable: readonly string[];
 }
 
 export interface ProjectService {
@@ -51,6 +53,7 @@ interface Inspected {
   readonly State: { Status: string; ExitCode: number; Health?: { Status?: string } | null };
   readonly Config: { Labels?: Record<string, string> | null };
   readonly HostConfig: { RestartPolicy?: { Name?: string; MaximumRetryCount?: number } | null };
+  readonly Mounts?: { Source?: string; RW?: boolean }[] | null;
   readonly NetworkSettings?: { Ports?: Record<string, { HostIp: string; HostPort: string }[] | null> | null };
 }
 
@@ -86,7 +89,7 @@ export async function ask(engine: Engine, args: readonly string[], timeoutMs?: n
   throw new Error(end.kind === 'timeout' ? 'the container engine does not answer' : `docker or podman: ${end.reason}`);
 }
 
-function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings }: Inspected): Container {
+function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings, Mounts }: Inspected): Container {
   const labels = Config.Labels ?? {};
   const { Name: policy, MaximumRetryCount: retries } = HostConfig.RestartPolicy ?? {};
   return {
@@ -99,6 +102,7 @@ function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings }: I
     exitCode: State.ExitCode,
     isUnhealthy: State.Health?.Status === 'unhealthy',
     policy: (policy || 'no') + (retries ? `:${retries}` : ''),
+    writable: (Mounts ?? []).flatMap(({ Source, RW }) => (RW && Source) || []),
     published: Object.entries(NetworkSettings?.Ports ?? {}).flatMap(([port, bindings]) =>
       (port.endsWith('/sctp') ? [] : (bindings ?? [])).map(({ HostIp, HostPort }) => ({
         protocol: port.endsWith('/udp') ? ('udp' as const) : ('tcp' as const),

@@ -2,10 +2,11 @@
 import { isWithin } from '../../core/kept-files/entries.ts';
 import type { Acceptance, ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
+import { writableMountsOf } from '../containers/check.ts';
 import { propertyOf } from '../unit-properties.ts';
 import { choicesText, localDisks, namedFoldersMax, outermost } from './choices.ts';
 import type { ClosedFile, ClosedFiles } from './closed-files.ts';
-import { entryAt, type IsLocal, withFolder } from './data-files.ts';
+import { entryAt, type IsLocal, isData, withFolder } from './data-files.ts';
 import { presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
 import { type DataFolder, isDataJudged, judgeData, readDataFolders, writeDataFolders } from './record.ts';
 
@@ -14,7 +15,7 @@ const judged = 'judged';
 
 const nameOf = ({ properties, unit }: Service): string => propertyOf(properties, 'Id') || unit;
 
-function foldersOf(service: Service, closed: readonly ClosedFile[], isLocal: IsLocal): DataFolder[] {
+async function foldersOf(service: Service, closed: readonly ClosedFile[], isLocal: IsLocal): Promise<DataFolder[]> {
   const { properties, isActive } = service;
   const users = closed.length === 0 ? [] : usersOf(processesOf(properties));
   // The file of a process that has ended is recognized by its owner or its place.
@@ -23,19 +24,23 @@ function foldersOf(service: Service, closed: readonly ClosedFile[], isLocal: IsL
       ? isActive && (users.includes(uid) || stateFoldersOf(properties).some((folder) => isWithin(folder, path)))
       : unit === nameOf(service);
   const written = closed.filter((file) => isOwn(file) && isLocal(file.path)).map(({ path }) => withFolder(path));
-  const found = [...(isActive ? presentData(properties, isLocal) : []), ...written];
+  // The engine, and not the unit, has the processes of a container.
+  const mounted = (isActive ? await writableMountsOf(service) : [])
+    .filter((folder) => isData(`${folder}/`) && isLocal(folder) && entryAt(folder)?.isDirectory())
+    .map((folder) => ({ folder, file: folder }));
+  const found = [...(isActive ? presentData(properties, isLocal) : []), ...mounted, ...written];
   return found.map((one) => ({ ...one, unit: nameOf(service) }));
 }
 
 /** A folder stays known while it exists, because a service may write only once a day. */
-function update(
+async function update(
   { services, directories }: CheckContext,
   closed: readonly ClosedFile[],
   isLocal: IsLocal,
-): DataFolder[] {
+): Promise<DataFolder[]> {
   const stored = readDataFolders(directories.stateDir);
   const known = stored.filter(({ file, folder }) => isLocal(file) && entryAt(folder) !== undefined);
-  const found = services.flatMap((service) => foldersOf(service, closed, isLocal));
+  const found = (await Promise.all(services.map((service) => foldersOf(service, closed, isLocal)))).flat();
   // A unit that is stopped on purpose is not listed, but keeps its folders.
   const folders = [...new Set([...known, ...found].map(({ unit }) => unit))]
     .flatMap((name) => outermost([...known, ...found].filter(({ unit }) => unit === name)))
@@ -54,7 +59,7 @@ export const dataCheck = (
   observer?: Pick<ClosedFiles, 'observe' | 'take'>,
 ): Check => ({
   name: 'data',
-  run(context) {
+  async run(context) {
     const { services, directories, fromPeer } = context;
     if (fromPeer === judged && !isDataJudged(directories.stateDir)) judgeData(directories.stateDir);
     const isJudged = isDataJudged(directories.stateDir);
@@ -62,7 +67,7 @@ export const dataCheck = (
     if (services.length === 0) return { checked: [], findings: [], forPeer };
     const { mountPoints, isLocal } = localDisks(context, acceptance);
     observer?.observe(services.map(nameOf), mountPoints);
-    const folders = update(context, observer?.take() ?? [], isLocal);
+    const folders = await update(context, observer?.take() ?? [], isLocal);
     const hint = isJudged ? '' : ' After "pairbeat readiness --judge-data", this makes the status DEGRADED.';
     const findings = folders.flatMap(({ unit, folder }): ReadinessFinding[] => {
       const resource = services.find((service) => nameOf(service) === unit)?.id;

@@ -12,8 +12,9 @@ export interface WrittenFile {
 /** It returns false for a path that follows the service, or that both hosts share. Nobody enters such a path. */
 export type IsLocal = (path: string) => boolean;
 
-/** A container engine's own files follow from its images. */
-const ofTheHost = /^\/(proc|sys|dev|var\/(log|lib\/(systemd|sss|heartbeat|docker|containerd|containers|cni)))\//;
+/** A container engine's own files follow from its images, but those of its volumes do not. */
+const ofTheHost =
+  /^\/(proc|sys|dev|var\/(log|lib\/(systemd|sss|heartbeat|docker|containerd|containers|cni)))\/(?!(storage\/)?volumes\/[^/]+\/_data\/)/;
 const dispensableFolder = /\/([^/]*cache[^/]*|([^/]*[._-])?te?mp|logs?)\//i;
 const dispensableFile = /[._-](log[.-][^/]*|pid|lo?ck|te?mp|swp)$|\/(lock|pid)$/i;
 
@@ -27,7 +28,9 @@ export const entryAt = (path: string): Stats | undefined =>
 
 /** Returns the service's own folder below /var, or else the highest one that has the owner of the file's folder. */
 function folderOf(file: string): string {
-  const conventional = /^\/var\/(lib\/private|lib|spool|opt|local)\/[^/]+(?=\/)/.exec(file)?.[0];
+  const conventional = /^\/var\/(lib\/.*\/volumes\/[^/]+|lib\/private|lib|spool|opt|local)\/[^/]+(?=\/)/.exec(
+    file,
+  )?.[0];
   if (conventional !== undefined) return conventional;
   let folder = dirname(file);
   const owner = entryAt(folder)?.uid;

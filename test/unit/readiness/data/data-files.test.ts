@@ -12,6 +12,7 @@ it.each([
   '/var/www/shop/uploads/2027/01/logo.png',
   '/srv/blog/catalog/templates/page.html',
   '/opt/notes/db.sqlite3-wal',
+  '/var/lib/docker/volumes/wiki_db/_data/',
 ])('counts %s as data', (file) => expect(isData(file)).toBe(true));
 
 it.each([
@@ -34,6 +35,7 @@ it.each([
 it.each([
   ['/var/lib/samba/private/passdb.tdb', '/var/lib/samba'],
   ['/var/lib/private/notes/db', '/var/lib/private/notes'],
+  ['/var/lib/containers/storage/volumes/db/_data/a/b', '/var/lib/containers/storage/volumes/db/_data'],
   ['/absent/shop/db', '/absent/shop'],
   ['/etc/shop.state', '/etc/shop.state'],
   ['/var/lib/shop.db', '/var/lib/shop.db'],

@@ -22,6 +22,9 @@ vi.mock('../../../../src/readiness/sandbox/sandbox.ts', () => ({
   mountsFor: () => ({ shown: [{ path: '/', type: 'ext4', isWritable: true }], hidden: [] }),
 }));
 
+const mounts = vi.hoisted((): string[] => []);
+vi.mock('../../../../src/readiness/containers/check.ts', () => ({ writableMountsOf: async () => mounts.splice(0) }));
+
 let folder: string;
 beforeEach(() => {
   folder = fs.mkdtempSync('/dev/shm/pairbeat-test-');
@@ -56,6 +59,12 @@ describe('the check of the data', () => {
       `warning: shop.service keeps data in ${folder}/db,`,
     ]);
     for (const descriptor of open) fs.closeSync(descriptor);
+  });
+
+  it('names the folders that a container may write, and neither its logs nor a single file', async () => {
+    mounts.push(...['db', 'logs', 'db/notes', 'main.conf'].map((name) => `${folder}/${name}`));
+    for (const name of ['db/notes/a', 'logs/a', 'main.conf']) put(`${folder}/${name}`, '');
+    expect((await check([])).match(/(?<=keeps data in )[^,]+/g)).toEqual([`${folder}/db`]);
   });
 
   it('keeps a finding on a passive host, until its folder is deleted', async () => {
