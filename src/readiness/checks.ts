@@ -10,6 +10,7 @@ import { volumesCheck } from './host/volumes-check.ts';
 import { webCheck } from './host/web-check.ts';
 import { acceptable } from './ports/acceptable.ts';
 import { backendsCheck } from './ports/backends-check.ts';
+import { gatewayCheck } from './ports/gateway-check.ts';
 import { portsCheck } from './ports/ports-check.ts';
 import { serversCheck } from './servers/check.ts';
 import { unitsCheck } from './units/check.ts';
@@ -28,4 +29,5 @@ export const checks: readonly Check[] = [
   acceptable(volumesCheck()),
   acceptable(portsCheck),
   acceptable(backendsCheck),
+  acceptable(gatewayCheck),
 ];

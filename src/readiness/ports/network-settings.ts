@@ -5,24 +5,18 @@ import type { Listener } from '../../io/system/listening-ports.ts';
 import type { ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Host, Service } from '../check.ts';
 import { propertyOf } from '../unit-properties.ts';
-import { distinct } from './endpoints.ts';
 import { contains } from './firewall/ranges.ts';
 import type { PortsReport } from './records.ts';
 import { outputOf, textOf } from './system.ts';
 
-const [forward, firstPort] = ['net.ipv4.ip_forward', 'net.ipv4.ip_unprivileged_port_start'];
+const firstPort = 'net.ipv4.ip_unprivileged_port_start';
 const nonlocalBind = (address: string): string => `net.ipv${address.includes(':') ? 6 : 4}.ip_nonlocal_bind`;
 const sysctl = (name: string): string => textOf(`/proc/sys/${name.replaceAll('.', '/')}`);
 
 /** Returns the settings on which this host's resources may rely. */
-export function networkSettings({ localAddresses, clusterAddresses, resources }: Host): Record<string, string> {
+export function networkSettings({ localAddresses, clusterAddresses }: Host): Record<string, string> {
   const held = localAddresses.filter(({ address }) => clusterAddresses.includes(address));
-  const isRouter =
-    distinct(held.map(({ device }) => device)).length > 1 ||
-    (held.length > 0 && resources.every(({ agent }) => /IP(v6)?addr|stonith/.test(agent)));
-  // A container engine turns forwarding on for itself.
-  const hasGuests = localAddresses.some(({ device }) => /^(docker|br-|podman|cni|virbr|lx[cd])/.test(device));
-  const names = [firstPort, nonlocalBind(''), nonlocalBind('::'), ...(isRouter && !hasGuests ? [forward] : [])];
+  const names = [firstPort, nonlocalBind(''), nonlocalBind('::')];
   const bytes = Buffer.from(/^\S+\t0{8}\t(\w{8})/m.exec(readStart('/proc/net/route', 1024))?.[1] ?? '', 'hex');
   const gateway = (littleEndian ? bytes.reverse() : bytes).join('.');
   // A route through the network of a cluster address alone comes and goes with that address.
@@ -56,8 +50,6 @@ export async function missingSettings(
       ? [{ level: 'warning', resource: service.id, text: `${service.unit} may fail to listen on ${cause}` }]
       : [];
   });
-  if (isOff(forward))
-    findings.push({ level: 'warning', text: `This host would not route packets, ${because(forward)}` });
   const mayLackRoute =
     settings['gateway'] && !own['gateway'] && !host.resources.some(({ agent }) => /route/i.test(agent));
   if (mayLackRoute && (await outputOf('ip', '-4', 'route', 'show', 'default', 'table', 'all')) === '')

@@ -84,7 +84,7 @@ const isStopped = ({ isActive, properties }: Service): boolean =>
   !isActive && ['inactive', 'failed'].includes(propertyOf(properties, 'ActiveState'));
 
 /** The rules that a unit adds at its start are neither saved nor on the passive host. */
-const changesFirewall = ({ properties }: Service): boolean =>
+export const changesFirewall = ({ properties }: Service): boolean =>
   [...properties].some(
     ([name, values]) => name.startsWith('ExecStart') && /\b(ip6?tables|nft|firewall-cmd)\b/.test(values.join()),
   );

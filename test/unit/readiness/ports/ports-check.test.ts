@@ -341,8 +341,6 @@ describe('what only the active host has', () => {
     ['ip_nonlocal_bind', '1', '0', '192.0.2.100', {}, false],
     ['ip_unprivileged_port_start', '80', '1024', '*', { properties: 'User=clerk' }, true],
     ['ip_unprivileged_port_start', '80', '1024', '*', {}, false],
-    ['ip_forward', '1', '0', '*', { resource: { agent: 'IPaddr2' } }, true],
-    ['ip_forward', '1', '0', '*', {}, false],
   ])('is reported where it matters: %s %s %s %s %j', async (name, theirs, ours, address, node, matters) => {
     const set = (value: string): Node => ({ ...node, texts: { [`/proc/sys/net/ipv4/${name}`]: value } });
     expect(await onPassive(set(ours), { ...set(theirs), sockets: [`tcp ${address}:80`] })).toMatch(
