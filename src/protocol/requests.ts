@@ -21,6 +21,8 @@ export interface SurveyedService {
   /** One for each port that listens on one of the addresses. */
   readonly connections: readonly AddressedRequest[];
   readonly proposal?: ClientRequest;
+  /** The UDP ports whose replies may come from the wrong address. */
+  readonly doubtfulPorts?: readonly number[];
 }
 
 /** The present state of a unit, and the result of its request. */
@@ -93,4 +95,6 @@ export interface SurveyOrder {
   readonly proposes: boolean;
   /** The loopback address, which receives the requests while the service address does not exist yet. */
   readonly standIn?: string;
+  /** Asks for `doubtfulPorts`. */
+  readonly checksReplies?: boolean;
 }

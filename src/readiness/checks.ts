@@ -12,6 +12,7 @@ import { acceptable } from './ports/acceptable.ts';
 import { backendsCheck } from './ports/backends-check.ts';
 import { gatewayCheck } from './ports/gateway-check.ts';
 import { portsCheck } from './ports/ports-check.ts';
+import { repliesCheck } from './ports/replies-check.ts';
 import { serversCheck } from './servers/check.ts';
 import { unitsCheck } from './units/check.ts';
 
@@ -30,4 +31,5 @@ export const checks: readonly Check[] = [
   acceptable(portsCheck),
   acceptable(backendsCheck),
   acceptable(gatewayCheck),
+  acceptable(repliesCheck),
 ];

@@ -2,6 +2,7 @@
 import type { Result } from '../../core/base/result.ts';
 import { type AddressedRequest, connectionTo } from '../../core/network/client-request.ts';
 import { proposeRequest, toleratesRequests } from '../../io/requests/propose.ts';
+import { doubtfulUdpPorts } from '../../io/requests/udp-replies.ts';
 import {
   type Listener,
   type ListeningSocket,
@@ -19,7 +20,7 @@ const connectionsMax = 8;
 
 export async function surveyServices(
   run: (argv: Argv) => Promise<Result<string>>,
-  { services, proposes, standIn }: SurveyOrder,
+  { services, proposes, standIn, checksReplies }: SurveyOrder,
   ofContainers?: (unit: string, sockets: readonly ListeningSocket[]) => Promise<Listener[]>,
 ): Promise<SurveyedService[]> {
   const output = (argv: Argv): Promise<string> => run(argv).then((result) => (result.ok ? result.value : ''));
@@ -52,7 +53,8 @@ export async function surveyServices(
       const proposal =
         proposes && unit?.endsWith('.service') ? await proposeRequest(unit, listeners, addresses, standIn) : undefined;
       const ports = [...new Set(listeners.map(({ port }) => port))].slice(0, 64);
-      return [{ ...service, ports, connections, ...(proposal && { proposal }) }];
+      const replies = checksReplies && { doubtfulPorts: await doubtfulUdpPorts(listeners) };
+      return [{ ...service, ports, connections, ...(proposal && { proposal }), ...replies }];
     }),
   );
   return surveyed.flat();

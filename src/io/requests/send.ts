@@ -1,5 +1,4 @@
 /** Sends one request to a service. It starts no process, looks up no name, and evaluates only the start of the answer. */
-import { createSocket } from 'node:dgram';
 import { connect, isIP, type Socket } from 'node:net';
 import type { SecureContext } from 'node:tls';
 import {
@@ -11,9 +10,11 @@ import {
   type RequestFailure,
   type UrlParts,
 } from '../../core/network/client-request.ts';
+import { type DnsReply, queryDns } from './dns-query.ts';
 
 export type Reply =
-  | { readonly kind: 'http' | 'dns'; readonly status: number }
+  | DnsReply
+  | { readonly kind: 'http'; readonly status: number }
   | { readonly kind: 'connected' | 'greeting' | 'tlsAlert' | 'garbled' | 'closed' | 'silent' }
   | { readonly kind: 'error'; readonly code: string };
 
@@ -55,6 +56,9 @@ function failureOf(reply: Reply, { accepts }: ClientRequest, { path }: UrlParts)
       return { kind: status >= 502 && status <= 504 ? 'unavailable' : 'wrong', cause: `the HTTP status is ${status}` };
     }
     case 'dns':
+      // On the serving host, a readiness check reports this fault, because no restart or move would end it.
+      if (reply.strayFrom !== undefined && !reply.isLocal)
+        return { kind: 'wrong', cause: `the answer comes from ${reply.strayFrom}, so clients discard it` };
       if (path === '/' || reply.status === 0) return undefined;
       return { kind: 'unavailable', cause: `the DNS response code is ${reply.status}` };
     case 'tlsAlert':
@@ -75,7 +79,8 @@ function failureOf(reply: Reply, { accepts }: ClientRequest, { path }: UrlParts)
 
 export async function exchange(parts: UrlParts, address: string, timeouts: Timeouts): Promise<Reply> {
   if (isIP(address) === 0) return { kind: 'error', code: 'EINVAL' };
-  return (parts.scheme === 'dns' ? query : converse)(parts, address, timeouts).catch(replyToError);
+  if (parts.scheme !== 'dns') return converse(parts, address, timeouts).catch(replyToError);
+  return queryDns({ address, port: parts.port, name: parts.path.slice(1) }, timeouts.connectMs).catch(replyToError);
 }
 
 function replyToError({ code = 'EIO', message }: NodeJS.ErrnoException): Reply {
@@ -117,30 +122,5 @@ async function converse(parts: UrlParts, address: string, { connectMs, answerMs 
     });
     socket.on('error', (error) => end(replyToError(error)));
     socket.once('close', () => end({ kind: 'closed' }));
-  });
-}
-
-/** Without a name, it asks for version.bind (TXT, class CHAOS), which a server answers or refuses without its upstream. */
-async function query({ port, path }: UrlParts, address: string, { connectMs }: Timeouts): Promise<Reply> {
-  const labels = (path.slice(1) || 'version.bind').split('.').filter((label) => label !== '');
-  const question = Buffer.from([
-    ...[0x70, 0x62, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0],
-    ...labels.flatMap((label) => [label.length, ...Buffer.from(label)]),
-    ...(path === '/' ? [0, 0, 16, 0, 3] : [0, 0, 1, 0, 1]),
-  ]);
-  const socket = createSocket(address.includes(':') ? 'udp6' : 'udp4');
-  let timer: NodeJS.Timeout | undefined;
-  return new Promise<Reply>((resolve, reject) => {
-    timer = setTimeout(() => resolve({ kind: 'silent' }), connectMs);
-    socket.on('error', reject);
-    socket.once('message', (bytes) => {
-      const isResponse = bytes.length >= 12 && bytes.readUInt16BE(0) === 0x7062 && bytes.readUInt8(2) >= 0x80;
-      resolve(isResponse ? { kind: 'dns', status: bytes.readUInt8(3) & 15 } : { kind: 'garbled' });
-    });
-    socket.once('connect', () => socket.send(question));
-    socket.connect(port, address);
-  }).finally(() => {
-    clearTimeout(timer);
-    socket.close();
   });
 }

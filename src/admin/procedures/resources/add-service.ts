@@ -1,6 +1,7 @@
 /** `pairbeat add service`. systemd starts the unit before the cluster knows it, so a unit that cannot start moves nothing. */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { newId } from '../../../core/cib/ids.ts';
+import { udpWarnings } from '../../../io/requests/udp-replies.ts';
 import { rehearsalPlanText } from '../../../protocol/rehearsal-view.ts';
 import { isDataJudged } from '../../../readiness/data/record.ts';
 import { checkUrl } from '../../requests.ts';
@@ -193,6 +194,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       ...withChoiceHint(surveys.value.flatMap(({ dataChoices = [] }) => dataChoices)),
       ...(reservedIds.includes(name) ? [`To take it out again, run "pairbeat remove service ${name}".`] : []),
       ...new Set(surveys.value.flatMap(freeTriggers).map((one) => `${one.id} must stay stopped on the passive host.`)),
+      ...new Set(surveys.value.flatMap(({ doubtfulPorts }) => udpWarnings(unit, doubtfulPorts))),
       ...(status.ok && status.value.unitGuard?.isOn === false
         ? ['The unit guard is off, so the unit can be started outside the cluster. "pairbeat guard-units" turns it on.']
         : []),

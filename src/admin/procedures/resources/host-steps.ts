@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { setGivenBack } from '../../../io/agents/given-back-units.ts';
+import { surveyServices } from '../../local/service-survey.ts';
 import { guardDropIn } from '../../local/unit-guard/guard-files.ts';
 import { stopEarlierContainers, surveyUnit } from '../init/compose-unit.ts';
 import { dataChoices } from '../init/data-choices.ts';
@@ -30,6 +31,8 @@ export interface UnitSurvey {
   readonly mainNames: readonly string[];
   /** The choices for each folder in which it keeps data. A host of 1.2.0 does not look for them. */
   readonly dataChoices?: readonly string[];
+  /** The UDP ports of the running unit whose replies may come from the wrong address. */
+  readonly doubtfulPorts?: readonly number[] | undefined;
 }
 
 type UnitStep<Input = unknown, Answer = void> = NodeStep<{ readonly unit: string } & Input, Answer>;
@@ -83,7 +86,9 @@ export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
       if (!triggers.ok) return triggers;
       const choices = await dataChoices(run, [own.value], { runDir, haDir, stateDir }, mounts);
       const mainNames = others.value.map(({ id }) => id);
-      return success({ unit: own.value, triggers: triggers.value, mainNames, dataChoices: choices });
+      const order = { services: [{ unit: own.value.id, addresses: [] }], proposes: false, checksReplies: true };
+      const doubtfulPorts = own.value.isActive ? (await surveyServices(run, order))[0]?.doubtfulPorts : undefined;
+      return success({ unit: own.value, triggers: triggers.value, mainNames, dataChoices: choices, doubtfulPorts });
     },
     async setEnabled({ unit, isEnabled }) {
       const before = await readUnit(run, unit);
