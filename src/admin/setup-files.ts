@@ -32,6 +32,7 @@ export interface ServiceAddress {
 export interface Service {
   readonly firstNode: string;
   readonly address: ServiceAddress;
+  readonly moreAddresses?: readonly ServiceAddress[];
   readonly units: readonly string[];
 }
 
@@ -62,9 +63,13 @@ logfile /var/log/ha-log
 ${modeLines[mode]}`;
 }
 
-export function haresourcesText({ firstNode, address: { ip, prefix, device }, units }: Service): string {
+function addressResource({ ip, prefix, device }: ServiceAddress): string {
   const address = [ip, prefix, device].filter((part) => part !== undefined).join('/');
-  const resources = [ip.includes(':') ? `IPv6addr::${address}` : address, ...units.map((unit) => `systemd::${unit}`)];
+  return ip.includes(':') ? `IPv6addr::${address}` : address;
+}
+
+export function haresourcesText({ firstNode, address, moreAddresses = [], units }: Service): string {
+  const resources = [...[address, ...moreAddresses].map(addressResource), ...units.map((unit) => `systemd::${unit}`)];
   return `# Written by "pairbeat init". After a change, run "pairbeat push-config".
 # The preferred node, and then the resources in the order in which they start.
 ${firstNode} ${resources.join(' ')}
@@ -112,13 +117,17 @@ export const unitPrimitive = (id: string, unit: string): Primitive => ({
 
 export const failureSettings = { 'migration-threshold': '3', 'failure-timeout': '60s' } as const;
 
-function primitivesOf({ address, units }: Service, taken: Set<string>): Primitive[] {
+function primitivesOf({ address, moreAddresses = [], units }: Service, taken: Set<string>): Primitive[] {
   const takeId = (name: string): string => {
     const id = newId(taken, name);
     taken.add(id);
     return id;
   };
-  return [addressPrimitive(takeId('address'), address), ...units.map((unit) => unitPrimitive(takeId(unit), unit))];
+  return [
+    addressPrimitive(takeId('address'), address),
+    ...moreAddresses.map((one, at) => addressPrimitive(takeId(`address-${at + 2}`), one)),
+    ...units.map((unit) => unitPrimitive(takeId(unit), unit)),
+  ];
 }
 
 export function cibText(nodes: readonly string[], service: Service): string {

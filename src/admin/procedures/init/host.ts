@@ -49,6 +49,8 @@ export interface UnitFacts {
 /** The choices by which a second run recognizes its own pair. */
 export interface Purpose {
   readonly ip: string;
+  /** It is absent with one address, as in the records of earlier releases. */
+  readonly moreIps?: readonly string[];
   readonly units: readonly string[];
   readonly mode: Mode;
   readonly witness: string;

@@ -11,6 +11,7 @@ import { findLinks, type Link, linkLines, type Placement, placeAddress } from '.
 
 export interface InitRequest {
   readonly address: ServiceAddress;
+  readonly moreAddresses?: readonly ServiceAddress[];
   readonly units: readonly string[];
   readonly mode: Mode;
   readonly devices: readonly string[];
@@ -23,6 +24,8 @@ export interface InitRequest {
 }
 
 export interface InitPlan extends Placement {
+  /** The addresses after the first one, if there are any. */
+  readonly morePlacements?: readonly Placement[];
   readonly nodes: Both<string>;
   readonly firstNode: string;
   readonly purpose: Purpose;
@@ -48,12 +51,18 @@ export function checkNames(hosts: Both<HostNetworks>): Result<void> {
 /** A name such as `php8.2-fpm` is still a service, but `backup.timer.service` needs its suffix. */
 export const shortName = ({ id }: UnitFacts): string => id.replace(/(?<!\.[a-z]+)\.service$/, '');
 
-export const purposeOf = ({ address, mode, witness }: InitRequest, { units }: HostFacts): Purpose => ({
+export const purposeOf = (
+  { address, moreAddresses = [], mode, witness }: InitRequest,
+  { units }: HostFacts,
+): Purpose => ({
   ip: address.ip,
+  ...(moreAddresses.length > 0 && { moreIps: moreAddresses.map(({ ip }) => ip) }),
   units: [...new Set(units.map(shortName))],
   mode,
   witness,
 });
+
+export const placementsOf = (plan: InitPlan): Placement[] => [plan, ...(plan.morePlacements ?? [])];
 
 /** Returns whether one run has passed all its tests on both hosts. */
 export const isPair = (hosts: Both<HostFacts>): boolean =>
@@ -103,6 +112,12 @@ export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<I
   if (!links.ok) return links;
   const placement = placeAddress(hosts, request.address);
   if (!placement.ok) return placement;
+  const morePlacements: Placement[] = [];
+  for (const address of request.moreAddresses ?? []) {
+    const placed = placeAddress(hosts, address);
+    if (!placed.ok) return placed;
+    morePlacements.push(placed.value);
+  }
   const needsWatchdog = request.witness !== '' && here.units.length > 0;
   const watchdog =
     request.watchdog ?? (needsWatchdog && here.hasWatchdog && there.hasWatchdog ? '/dev/watchdog' : undefined);
@@ -115,12 +130,13 @@ export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<I
     warnings.push(
       'The pair will be UNPROTECTED, because a witness needs /dev/watchdog on both hosts to protect a service. Without such hardware, load the module softdog at boot.',
     );
-  if (placement.value.isRouted)
+  for (const { address } of [placement.value, ...morePlacements].filter(({ isRouted }) => isRouted))
     warnings.push(
-      `${request.address.ip} is in no network of the hosts. Clients reach it only if your router or provider sends it to the active node, and init neither arranges nor tests that.`,
+      `${address.ip} is in no network of the hosts. Clients reach it only if your router or provider sends it to the active node, and init neither arranges nor tests that.`,
     );
   return success({
     ...placement.value,
+    ...(morePlacements.length > 0 && { morePlacements }),
     nodes: [here.name, there.name],
     // A service that runs on one host only may have its data there.
     firstNode: (hosts.find(({ units }) => units.some(({ isActive }) => isActive)) ?? here).name,
@@ -135,9 +151,10 @@ export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<I
   });
 }
 
-export function filesOf({ nodes, firstNode, links, timers, address, purpose }: InitPlan): Omit<NewFiles, 'authkeys'> {
+export function filesOf(plan: InitPlan): Omit<NewFiles, 'authkeys'> {
+  const { nodes, firstNode, links, timers, address, morePlacements = [], purpose } = plan;
   const { mode, units } = purpose;
-  const service = { firstNode, address, units };
+  const service = { firstNode, address, moreAddresses: morePlacements.map((one) => one.address), units };
   return {
     'ha.cf': haCfText({ command: 'pairbeat init', nodes, linkLines: linkLines(links), timers, mode }),
     ...(mode === 'crm' ? { 'cib.xml': cibText(nodes, service) } : { haresources: haresourcesText(service) }),

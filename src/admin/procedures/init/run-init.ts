@@ -26,6 +26,7 @@ import {
   type InitRequest,
   isPair,
   isUnfinished,
+  placementsOf,
   planInit,
   purposeOf,
 } from './plan.ts';
@@ -162,12 +163,13 @@ async function prepare(
   const planned = planInit(request, facts);
   if (!planned.ok) return planned;
   const plan = await withRequests(planned.value, request, pair.hosts, facts);
-  const { ip } = plan.address;
-  parts.progress(`Checking that ${ip} is free ...`);
-  // The hosts take turns, because a simultaneous probe of the other would count as a claim to the address.
-  for (const side of [0, 1] as const) {
-    const free = await pair.hosts[side].checkAddress({ ip, device: plan.devices[side] });
-    if (!free.ok) return { ok: false, problem: { ...free.problem, node: pair.names[side] } };
+  for (const { address, devices } of placementsOf(plan)) {
+    parts.progress(`Checking that ${address.ip} is free ...`);
+    // The hosts take turns, because a simultaneous probe of the other would count as a claim to the address.
+    for (const side of [0, 1] as const) {
+      const free = await pair.hosts[side].checkAddress({ ip: address.ip, device: devices[side] });
+      if (!free.ok) return { ok: false, problem: { ...free.problem, node: pair.names[side] } };
+    }
   }
   const blocks = await onBoth(pair, (host, side) =>
     host.findBlocks(plan.links.map((link) => ({ device: link[side].device, from: link[otherSide[side]].ip }))),
@@ -188,9 +190,9 @@ async function applyLinkTest(setup: Setup, { judge, progress }: InitParts): Prom
   for (const result of results) progress(`  ${result}`);
   if (timers.deadtimeMs > setup.plan.timers.deadtimeMs)
     progress(`  These links need a deadtime of ${timers.deadtimeMs / 1000} s.`);
-  const [device] = setup.plan.devices;
-  if (setup.plan.links.some((link) => link[0].device === device && !links.includes(link)))
-    progress(`  Warning: the service address is on ${device}, so check that clients reach both hosts there.`);
+  for (const device of new Set(placementsOf(setup.plan).map(({ devices }) => devices[0])))
+    if (setup.plan.links.some((link) => link[0].device === device && !links.includes(link)))
+      progress(`  Warning: the service address is on ${device}, so check that clients reach both hosts there.`);
   setup.plan = { ...setup.plan, links, timers };
   return choice;
 }

@@ -3,7 +3,7 @@ import type { Mode } from '../../../admin/setup-files.ts';
 import type { CredentialFlags } from '../witness/credential-options.ts';
 
 export interface InitFlags extends CredentialFlags {
-  readonly address?: string;
+  readonly address?: readonly string[];
   readonly service?: readonly string[];
   readonly interface?: readonly string[];
   readonly witness?: readonly string[];

@@ -2,7 +2,7 @@
 import type { Move } from '../../../admin/drill/run-drill.ts';
 import { clusterPort, type HostNetworks } from '../../../admin/procedures/init/host.ts';
 import { linkText, linkToAddress } from '../../../admin/procedures/init/networks.ts';
-import { filesOf, type InitPlan } from '../../../admin/procedures/init/plan.ts';
+import { filesOf, type InitPlan, placementsOf } from '../../../admin/procedures/init/plan.ts';
 import type { InitOutcome } from '../../../admin/procedures/init/run-init.ts';
 import { rehearsalPlanText } from '../../../protocol/rehearsal-view.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
@@ -20,8 +20,11 @@ export const rollbackTexts = {
 const unprotected =
   'The service survives the loss of a host. But if all links fail while both hosts run, each takes the other for dead, and both run the service until they meet again. That can destroy shared or replicated data.';
 
-const serviceText = ({ address: { ip, prefix }, purpose }: InitPlan): string =>
-  [prefix === undefined ? ip : `${ip}/${prefix}`, ...purpose.units].join(', ');
+const serviceText = (plan: InitPlan): string =>
+  placementsOf(plan)
+    .map(({ address: { ip, prefix } }) => (prefix === undefined ? ip : `${ip}/${prefix}`))
+    .concat(plan.purpose.units)
+    .join(', ');
 
 function requestTexts({ requests }: InitPlan): string[] {
   if (requests?.length === 0) return ['chosen from the ports once the service runs (see --url and --no-request)'];

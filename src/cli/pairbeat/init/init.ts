@@ -19,7 +19,7 @@ export function addInit(program: Command, session: Session): void {
     .command('init')
     .description('set up this host and its peer as a pair, start it, and test a switchover')
     .argument('[peer]', 'the other host, as [USER@]HOST for ssh; a user other than root needs sudo there')
-    .option('--address <ip>', 'the unused address that moves between the hosts, as IP or IP/PREFIX')
+    .option('--address <ip>', 'an unused IP or IP/PREFIX that moves between the hosts; may be repeated', collect)
     .option('--service <unit>', 'a systemd unit or Compose file to move; repeat in the order of starting', collect)
     .option('--url <url>', 'the request that monitors the service (default: chosen from its ports)')
     .option('--no-request', 'send no request to the service, and monitor only the state of its units')

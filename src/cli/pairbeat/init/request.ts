@@ -61,6 +61,11 @@ export function composeFileOf(word: string): string | undefined {
   return /^[^-].*\.ya?ml$/.test(word) && /^[\p{L}\p{N} _./@+-]+$/u.test(resolve(word)) ? resolve(word) : undefined;
 }
 
+function readMoreAddresses(texts: readonly string[]): Result<InitRequest['address'][]> {
+  const read = [...new Set(texts)].slice(1).map(readServiceAddress);
+  return read.find((one) => !one.ok) ?? success(read.flatMap((one) => (one.ok ? one.value : [])));
+}
+
 export function readUnits(text: string): Result<string[]> {
   const words = text.split(/[\s,]+/).filter((unit) => unit !== '');
   const units = words.map((word) => composeFileOf(word) ?? word);
@@ -126,22 +131,27 @@ export async function readArguments(
     : success(typedPeer ?? 'the peer');
   if (!peer.ok) return peer;
   const address = await obtain(
-    flags.address,
+    flags.address?.[0],
     'The unused IP address that will move between the hosts',
     readServiceAddress,
   );
   if (!address.ok) return address;
+  const moreAddresses = readMoreAddresses(flags.address ?? []);
+  if (!moreAddresses.ok) return moreAddresses;
+  const ips = [address.value, ...moreAddresses.value].map(({ ip }) => ip);
+  if (new Set(ips).size < ips.length) return usage('--address names the same address twice.');
   // A command line with an address is complete without a service.
   const services = flags.service?.join(' ') ?? (flags.address === undefined ? undefined : '');
   const units = await obtain(services, 'The systemd units that move with it (Enter for none)', readUnits);
   if (!units.ok) return units;
   if (flags.url !== undefined && (flags.request === false || units.value.length === 0))
     return usage('--url needs --service, and excludes --no-request.');
-  const checked = flags.url === undefined ? undefined : checkUrl(flags.url, [address.value.ip]);
+  const checked = flags.url === undefined ? undefined : checkUrl(flags.url, ips);
   if (checked?.ok === false) return checked;
   return success({
     peer: peer.value,
     address: address.value,
+    moreAddresses: moreAddresses.value,
     units: units.value,
     mode: flags.mode,
     devices: flags.interface ?? [],

@@ -7,7 +7,7 @@ import { runProgram } from '../../../../src/cli/pairbeat/program.ts';
 import type { Session } from '../../../../src/cli/pairbeat/session.ts';
 
 const defaults: InitFlags = { mode: 'crm', drill: true, ssh: true };
-const complete: InitFlags = { ...defaults, address: '192.0.2.9' };
+const complete: InitFlags = { ...defaults, address: ['192.0.2.9'] };
 
 it('asks for what is missing, and again after a mistake', async () => {
   const answers = ['admin@beta', '192.0.2', '192.0.2.9/24', 'redis nginx'];
@@ -16,11 +16,20 @@ it('asks for what is missing, and again after a mistake', async () => {
   });
 });
 
+it('takes several addresses, and a URL with any of them', async () => {
+  const flags = { ...defaults, address: ['192.0.2.9', '10.9.9.9/24'], service: ['nginx'], url: 'http://10.9.9.9/' };
+  expect(await readArguments('beta', flags)).toMatchObject({
+    value: { address: { ip: '192.0.2.9' }, moreAddresses: [{ ip: '10.9.9.9', prefix: 24 }] },
+  });
+});
+
 it.each<[string | undefined, Partial<InitFlags>]>([
   [undefined, {}],
   ['-v', {}],
   ['beta', { service: ['nginx*'] }],
   ['beta', { service: [''] }],
+  ['beta', { address: ['192.0.2.9', '10.9.9'] }],
+  ['beta', { address: ['192.0.2.9', '192.0.2.9/24'] }],
   ['beta', { deadtime: '2000' }],
   ['beta', { watchdog: '/dev/watchdog' }],
 ])('refuses %s with %j', async (peer, flags) => {

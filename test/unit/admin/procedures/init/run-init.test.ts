@@ -102,6 +102,48 @@ it('starts the service on the only host that ran it, and keeps an existing key',
   expect(alpha.read('ha.d/authkeys')).toBe(key);
 });
 
+it.each([undefined, false] as const)('warns in the plan of a wildcard UDP port, with the URL %s', async (url) => {
+  const [here, there] = [alpha.open(), beta.open()];
+  const findServices: Host['findServices'] = async ({ services, checksReplies }) =>
+    success(
+      services.map((one) => ({ ...one, ports: [443], connections: [], doubtfulPorts: checksReplies ? [443] : [] })),
+    );
+  const result = await runInit(
+    { ...request, url },
+    { ...partsOf([{ ...here.steps, findServices }, there.steps]), isDryRun: true },
+  );
+  await Promise.all([here.close(), there.close()]);
+  expect(result).toMatchObject({ value: { plan: { warnings: [expect.stringContaining('UDP port 443')] } } });
+});
+
+describe('several addresses', () => {
+  const moreAddresses = [{ ip: '192.0.2.101' }];
+
+  it('start before the units, and a second run recognizes them', async () => {
+    expect(await init({ moreAddresses })).toBe('set-up');
+    expect(beta.read('state/crm/cib.xml')).toMatch(/id="address".*2\.100".*id="address-2".*2\.101".*id="nginx"/s);
+    expect(await init({ moreAddresses })).toBe('already-set-up');
+    expect(await init()).toBe('init-configured');
+  });
+
+  it('are in one line of haresources', async () => {
+    await init({ moreAddresses, mode: 'haresources' });
+    expect(beta.read('ha.d/haresources')).toContain(' 192.0.2.100/24/eth0 192.0.2.101/24/eth0 systemd::nginx\n');
+  });
+
+  it('must all be usable and free', async () => {
+    expect(await init({ moreAddresses: [{ ip: '192.0.2.2' }] })).toBe('init-address-in-use');
+    let probes = 0;
+    beta.isAddressInUse = () => ++probes === 2;
+    expect(await init({ moreAddresses })).toBe('init-address-in-use beta');
+  });
+
+  it('leave no trace in the record of a pair with one address', async () => {
+    await init({ moreAddresses: [] });
+    expect(Object.keys(JSON.parse(beta.read('state/init.json')).purpose)).toEqual(['ip', 'units', 'mode', 'witness']);
+  });
+});
+
 describe('the automatic rehearsal', () => {
   const areOn = (): boolean[] => [alpha, beta].map(({ root }) => readRehearsal(join(root, 'state'), 'setting').isOn);
 

@@ -22,6 +22,17 @@ async function withShop(statements = ''): Promise<FakePair> {
   return pair;
 }
 
+it("finds a running unit's wildcard UDP port for the plan", async () => {
+  const run: RunProgram = async ([program]) =>
+    success(
+      program === 'ss'
+        ? 'udp UNCONN 0 0 0.0.0.0:1194 *:* ino:1 sk:1 cgroup:/vpn.service <->'
+        : 'Id=vpn.service\nLoadState=loaded\nActiveState=active\nControlGroup=/vpn.service',
+    );
+  const steps = hostStepsWith(run).on({ node: 'node1' } as NodeContext);
+  expect(await steps.survey({ unit: 'vpn', configured: [] })).toMatchObject({ value: { doubtfulPorts: [1194] } });
+});
+
 describe('add service and the automatic rehearsal', () => {
   const areOn = (pair: FakePair): boolean[] => [...pair.rehearsal.values()].map(({ isOn }) => isOn);
   const command = 'pairbeat rehearse --automatic off';
