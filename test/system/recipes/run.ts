@@ -8,6 +8,7 @@ import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
 import { addStrip, initPair } from '../tasks/pair.ts';
+import { gateway } from './gateway.ts';
 import { initRecipes } from './init-web-servers.ts';
 import { copyRecipe, Page } from './page.ts';
 import { startPair } from './pair.ts';
@@ -16,7 +17,7 @@ import { nameOf, recipes } from './stories.ts';
 
 type AnyRecipe = Recipe | InitRecipe;
 
-const all: readonly AnyRecipe[] = [...initRecipes, ...recipes];
+const all: readonly AnyRecipe[] = [...initRecipes, gateway, ...recipes];
 const titleOf = (recipe: AnyRecipe): string => ('name' in recipe ? recipe.name : nameOf(recipe));
 
 function named(name: string): AnyRecipe[] {
