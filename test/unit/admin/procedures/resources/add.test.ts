@@ -9,6 +9,7 @@ import { isServiceHeld, resumeTask } from '../../../../../src/admin/procedures/r
 import { findDefinition } from '../../../../../src/admin/resources.ts';
 import { readServiceRequest } from '../../../../../src/cli/pairbeat/tasks/run-resources.ts';
 import { success } from '../../../../../src/core/base/result.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { database, FakePair } from './fake-pair.ts';
 
 const shop: ServiceRequest = { unit: 'shop', url: false };
@@ -29,7 +30,9 @@ it("finds a running unit's wildcard UDP port for the plan", async () => {
         ? 'udp UNCONN 0 0 0.0.0.0:1194 *:* ino:1 sk:1 cgroup:/vpn.service <->'
         : 'Id=vpn.service\nLoadState=loaded\nActiveState=active\nControlGroup=/vpn.service',
     );
-  const steps = hostStepsWith(run).on({ node: 'node1' } as NodeContext);
+  const folder = temporaryDirectory();
+  const context = { node: 'node1', runDir: folder, haDir: folder, stateDir: folder };
+  const steps = hostStepsWith(run).on(context as NodeContext);
   expect(await steps.survey({ unit: 'vpn', configured: [] })).toMatchObject({ value: { doubtfulPorts: [1194] } });
 });
 
