@@ -44,7 +44,10 @@ function runHelp(session: QuerySession, subject: string, options: Options): numb
   if (!manual.ok && (options.search || subject === 'topics')) return fail(invocation, manual.problem);
   // A mistyped command has the same exit code with and without the manual.
   if (!manual.ok)
-    return fail(invocation, { code: 'usage', fields: { reason: `${unknownCommand(subject)} ${describeLine(manual.problem)}` } });
+    return fail(invocation, {
+      code: 'usage',
+      fields: { reason: `${unknownCommand(subject)} ${describeLine(manual.problem)}` },
+    });
   const tasks = chapters.flatMap((name) => manual.value.filter(({ topic }) => topic.split('/')[0] === name));
   const page = options.search ? undefined : pageNamed(subject, manual.value, tasks);
   if (page !== undefined) return succeed(invocation, { page }, () => pageText(terminal, page.markdown));
