@@ -629,6 +629,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'compose',
+    purpose: 'A Compose project moves, recovers and survives a power cut, and never runs twice',
+    tier: 'release',
+    program: program('system/tasks/compose.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'units',
     purpose: 'Only the cluster starts a managed systemd unit, in both modes and after an upgrade',
     tier: 'release',

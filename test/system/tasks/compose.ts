@@ -1,0 +1,120 @@
+/** `npm test -- compose`: a Compose project with restart policies, under `pairbeat init` on hosts with Debian's Docker. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { exitCode } from '../../support/results.ts';
+import { enterHosts } from '../hosts/enter.ts';
+import type { Host } from '../hosts/host.ts';
+import type { Site } from '../hosts/site.ts';
+import { reportStory, type Story } from '../hosts/steps.ts';
+import { pairbeat, statusOn, systemctl, until } from '../units/pair.ts';
+import { addStrip, basePackages, initPair, isProtected, isServed, printState, serviceAddress } from './pair.ts';
+
+const packages = [...basePackages, 'docker.io', 'docker-cli', 'docker-compose', 'iptables', 'busybox-static'];
+const file = '/srv/wiki/compose.yaml';
+const url = `http://${serviceAddress}:8080/`;
+
+const files = {
+  // A host may not raise its limits, and its own disk is an overlay, which cannot carry another.
+  '/etc/docker/daemon.json':
+    '{"storage-driver":"vfs","default-ulimits":{"nofile":{"Name":"nofile","Hard":1024,"Soft":1024}}}',
+  '/srv/image/www/index.html': 'wiki\n',
+  '/srv/image/serve': 'trap "exit 0" TERM\n/busybox httpd -f -p 80 -h /www &\nwait\n',
+  '/srv/image/write':
+    'trap "exit 0" TERM\nwhile :; do /busybox cat /host >>/shared/writers; /busybox sleep 0.1; done\n',
+  '/srv/wiki/.env': 'PORT=8080\n',
+  '/srv/wiki/compose.override.yaml': `services:\n  web:\n    ports: ["\${PORT}:80"]\n`,
+  [file]: `x-image: &image {image: "wiki:1", pull_policy: never}
+services:
+  migrate: {<<: *image, command: [/busybox, "true"]}
+  web: {<<: *image, command: [/busybox, sh, /serve], restart: always}
+  writer:
+    <<: *image
+    command: [/busybox, sh, /write]
+    volumes: ["/mnt/shared:/shared", "/etc/hostname:/host:ro"]
+    deploy: {restart_policy: {condition: any}}
+`,
+};
+
+const docker = (host: Host, ...words: string[]): Promise<string> => host.must(['docker', ...words]);
+const runningOn = async (host: Host): Promise<string[]> =>
+  ((await docker(host, 'ps', '--format', '{{.Names}}')).match(/\S+/g) ?? []).sort();
+const inspect = async (host: Host, format: string): Promise<string> =>
+  (await docker(host, 'inspect', '--format', format, 'wiki-web-1')).trim();
+
+function storyOn(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  /** Two copies would write in turns. */
+  const writers = (): string[] =>
+    readFileSync(join(site.shared, 'writers'), 'utf8')
+      .match(/node\d/g)!
+      .filter((name, at, all) => name !== all[at - 1]);
+  async function servesAlone(host: Host, expectedWriters: readonly string[]): Promise<void> {
+    await until(`${host.name} writes`, () => writers().at(-1) === host.name);
+    await isServed(url);
+    await isProtected(host);
+    assert.deepEqual(await runningOn(host), ['wiki-web-1', 'wiki-writer-1']);
+    assert.deepEqual(await runningOn(site.peerOf(host)), []);
+    assert.deepEqual(writers(), expectedWriters);
+  }
+  return {
+    'init takes over a project that has run on both hosts': async () => {
+      for (const host of site.hosts) for (const [path, text] of Object.entries(files)) host.write(path, text);
+      await node1.must(['sh', '-ec', 'cp /usr/bin/busybox /srv/image; tar -C /srv/image -cf /mnt/shared/image.tar .']);
+      await site.both(async (host) => {
+        await systemctl(host, 'enable', '--now', 'containerd', 'docker');
+        await docker(host, 'import', '/mnt/shared/image.tar', 'wiki:1');
+        await docker(host, 'compose', '--project-directory', '/srv/wiki', 'up', '--detach');
+      });
+      await initPair(site, '--service', file);
+      await addStrip(site);
+      await node1.must(['truncate', '--size=0', '/mnt/shared/writers']);
+      await until('the writer writes', () => readFileSync(join(site.shared, 'writers')).length > 0);
+      await servesAlone(node1, ['node1']);
+      assert.match(await pairbeat(node1, 'request'), /compose-wiki.*:8080/);
+      assert.equal(node1.read(file), files[file]);
+    },
+    'a restart of the engine starts nothing on the passive host': async () => {
+      await systemctl(node2, 'restart', 'docker');
+      await servesAlone(node1, ['node1']);
+    },
+    'the project moves': async () => {
+      await pairbeat(node1, 'move', 'service', 'node2');
+      await servesAlone(node2, ['node1', 'node2']);
+    },
+    'a killed container is started again': async () => {
+      await docker(node2, 'kill', 'wiki-writer-1');
+      await until('the writer runs', async () => (await runningOn(node2)).includes('wiki-writer-1'));
+      await pairbeat(node2, 'cleanup');
+      await servesAlone(node2, ['node1', 'node2']);
+    },
+    'the old host returns from a power cut without its containers': async () => {
+      await node1.must(['crm', 'configure', 'property', 'stonith-action=off']);
+      await site.syncSetUp();
+      await node2.powerOff();
+      await until('node1 writes', () => writers().at(-1) === 'node1');
+      await isServed(url);
+      await node2.powerOn();
+      await systemctl(node2, 'start', 'docker');
+      await servesAlone(node1, ['node1', 'node2', 'node1']);
+    },
+    'the status names a missing image': async () => {
+      await docker(node2, 'image', 'rm', '--force', 'wiki:1');
+      await node1.run(['pairbeat', 'readiness']);
+      assert.match(await statusOn(node1), /CANNOT FAIL OVER.*image wiki:1 is missing/);
+    },
+    'remove leaves the containers running, with their restart policies': async () => {
+      const startedAt = await inspect(node1, '{{.State.StartedAt}}');
+      await pairbeat(node1, 'remove', 'compose-wiki', '--yes');
+      assert.equal(await inspect(node1, '{{.State.Status}} {{.State.StartedAt}}'), `running ${startedAt}`);
+      assert.equal(await inspect(node1, '{{.HostConfig.RestartPolicy.Name}}'), 'always');
+      assert.equal(await inspect(node2, '{{.State.Status}} {{.HostConfig.RestartPolicy.Name}}'), 'exited no');
+      for (const host of site.hosts) assert.equal(host.read('/etc/systemd/system/compose-wiki.service'), '');
+    },
+  };
+}
+
+await enterHosts(import.meta.url, { packages }, async (site) => {
+  if (!(await reportStory('compose', storyOn(site)))) await printState(site);
+  return exitCode();
+});
