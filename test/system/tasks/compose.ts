@@ -31,8 +31,9 @@ services:
   writer:
     <<: *image
     command: [/busybox, sh, /write]
-    volumes: ["/mnt/shared:/shared", "/etc/hostname:/host:ro"]
+    volumes: ["/mnt/shared:/shared", "/etc/hostname:/host:ro", "pages:/pages"]
     deploy: {restart_policy: {condition: any}}
+volumes: {pages: {}}
 `,
 };
 
@@ -73,6 +74,12 @@ function storyOn(site: Site): Story {
       await servesAlone(node1, ['node1']);
       assert.match(await pairbeat(node1, 'request'), /compose-wiki.*:8080/);
       assert.equal(node1.read(file), files[file]);
+    },
+    'the status names its volume as data': async () => {
+      const folder = '/var/lib/docker/volumes/wiki_pages/_data';
+      await until('the volume is named', async () => (await statusOn(node2)).includes(`keeps data in ${folder},`));
+      await pairbeat(node1, 'readiness', 'accept', '--always', folder);
+      await until('the finding has ended', async () => (await statusOn(node2)).startsWith('PROTECTED'));
     },
     'a restart of the engine starts nothing on the passive host': async () => {
       await systemctl(node2, 'restart', 'docker');
