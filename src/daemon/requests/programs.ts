@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { mayBeGenerated } from '../../core/base/compose-unit.ts';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
@@ -49,7 +50,9 @@ export function servicePrograms(host: Pick<AgentHost, 'runHook'>, runDir: string
       if (services.ok) return success({ services: services.value });
       return failure('request-not-sent', { reason: outcome?.said ?? outcome?.how ?? 'the agent host was lost' });
     },
-    sample: async (unit, threadsMax) => sampleUnit(await controlGroupOf(unit), threadsMax),
+    // The containers of a Compose project work outside its unit's control group.
+    sample: async (unit, threadsMax) =>
+      mayBeGenerated(unit) ? { states: '', cpuMs: 0 } : sampleUnit(await controlGroupOf(unit), threadsMax),
     waitsForClients: async (unit, threadsMax, port) =>
       waitsForClients(await threadsOf(await controlGroupOf(unit), threadsMax), port).catch(() => false),
     async property(unit, name) {

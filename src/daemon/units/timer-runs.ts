@@ -28,6 +28,9 @@ interface Timer {
   readonly unit: string;
   /** The stamp of the last finished run on either host. */
   finishedMs?: number;
+  /** The stamp of the last run that was seen under way, and of one that still was when a stop began. */
+  runningMs?: number;
+  stoppedMs?: number;
   /** The stamp of a run that the cluster has stopped. */
   interruptedMs?: number;
   /** The peer's last value that this node has dealt with. */
@@ -118,12 +121,16 @@ export class TimerRuns {
     const stampMs = await stamps.read(unit);
     if (stampMs === undefined || stampMs === finishedMs) return;
     timer.polls += 1;
+    if (isStopping && stampMs === timer.runningMs) timer.stoppedMs = stampMs;
     if (!isStopping && timer.polls > longRun.afterPolls && timer.polls % longRun.every !== 0) return;
     // systemd writes the stamp when the job starts. The timer is then `running` until the job has ended.
     const state = await programs.property(unit, 'SubState');
     if (state === undefined || timer.finishedMs !== finishedMs || stampMs === timer.interruptedMs) return;
-    if (state !== 'running') return this.#record(timer, stampMs);
-    if (!isStopping) return;
+    // The stop may be faster than the question.
+    const isCutShort = state === 'dead' && stampMs === timer.stoppedMs;
+    if (state !== 'running' && !isCutShort) return this.#record(timer, stampMs);
+    timer.runningMs = stampMs;
+    if (!isStopping && !isCutShort) return;
     timer.interruptedMs = stampMs;
     // The next start then repeats the run, also if it is on this host.
     if (finishedMs !== undefined) await this.#write(timer, finishedMs);

@@ -29,7 +29,8 @@ export function untrustedPath(file: string): string | undefined {
   const users = rows('passwd').filter(([name = '']) => members.split(',').includes(name));
   const uids = [0, process.getuid!(), ...users.map(([, , uid]) => Number(uid))];
   const ownGroups = groups.filter(([name, , , others]) => !others && users.some(([user]) => user === name));
-  const gids = [0, Number(dockerGid), ...ownGroups.map(([, , gid]) => Number(gid))];
+  // The group's bits also show an access control list, so those of root's group are not trusted.
+  const gids = [Number(dockerGid), ...ownGroups.map(([, , gid]) => Number(gid))];
   const folder = dirname(file);
   const isOpen = (path: string, status: Stats): boolean => {
     // The sticky bit protects the entries of a parent, but lets anyone add an override file to the folder itself.

@@ -6,7 +6,7 @@ import { writableMountsOf } from '../containers/check.ts';
 import { propertyOf } from '../unit-properties.ts';
 import { choicesText, localDisks, namedFoldersMax, outermost } from './choices.ts';
 import type { ClosedFile, ClosedFiles } from './closed-files.ts';
-import { entryAt, type IsLocal, isData, withFolder } from './data-files.ts';
+import { entryAt, type IsLocal, mountedData, withFolder } from './data-files.ts';
 import { presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
 import { type DataFolder, isDataJudged, judgeData, readDataFolders, writeDataFolders } from './record.ts';
 
@@ -26,8 +26,8 @@ async function foldersOf(service: Service, closed: readonly ClosedFile[], isLoca
   const written = closed.filter((file) => isOwn(file) && isLocal(file.path)).map(({ path }) => withFolder(path));
   // The engine, and not the unit, has the processes of a container.
   const mounted = (isActive ? await writableMountsOf(service) : [])
-    .filter((folder) => isData(`${folder}/`) && isLocal(folder) && entryAt(folder)?.isDirectory())
-    .map((folder) => ({ folder, file: folder }));
+    .flatMap((source) => (isLocal(source) ? mountedData(source) : []))
+    .filter(({ file }) => isLocal(file));
   const found = [...(isActive ? presentData(properties, isLocal) : []), ...mounted, ...written];
   return found.map((one) => ({ ...one, unit: nameOf(service) }));
 }

@@ -1,5 +1,5 @@
 /** Decides from a file's path whether it is data, and which folder an administrator would replicate for it. */
-import { lstatSync, type Stats } from 'node:fs';
+import { lstatSync, realpathSync, type Stats } from 'node:fs';
 import { dirname } from 'node:path';
 import { orElse } from '../../io/health/kernel-files.ts';
 import { isLog, isVolatile } from '../units/provided-paths.ts';
@@ -40,3 +40,16 @@ function folderOf(file: string): string {
 }
 
 export const withFolder = (file: string): WrittenFile => ({ file, folder: folderOf(file) });
+
+/** A project often mounts its settings without `:ro`. */
+const settingsFile = /^\/(etc|usr)\/|\.(conf|cfg|cnf|ini|toml|ya?ml|env|sh|pem|crt|key)$/;
+
+/** Returns the folder or file that a container may write through a mount of this path, if it counts as data. */
+export function mountedData(source: string): WrittenFile[] {
+  const path = orElse('', () => realpathSync.native(source));
+  const entry = entryAt(path);
+  const counts = entry?.isDirectory()
+    ? isData(`${path}/`)
+    : entry?.isFile() && isData(path) && !settingsFile.test(path);
+  return counts ? [{ folder: path, file: path }] : [];
+}

@@ -95,6 +95,22 @@ function storyOn(site: Site): Story {
       await pairbeat(node2, 'cleanup');
       await servesAlone(node2, ['node1', 'node2']);
     },
+    'a stop that cannot run does not end': async () => {
+      const program = '/usr/lib/pairbeat/dist/bin/compose-unit.js';
+      await node2.must(['mv', program, `${program}.away`]);
+      await systemctl(node2, 'stop', '--no-block', 'compose-wiki');
+      const attempts = async (): Promise<number> =>
+        (await node2.must(['journalctl', '--unit=compose-wiki'])).split('Cannot find module').length - 1;
+      await until('the stop is repeated', async () => (await attempts()) >= 3);
+      assert.equal((await node2.run(['systemctl', 'is-active', 'compose-wiki'])).stdout.trim(), 'deactivating');
+      await node2.must(['mv', `${program}.away`, program]);
+      await until(
+        'the unit runs again',
+        async () => (await node2.run(['systemctl', 'is-active', 'compose-wiki'])).code === 0,
+      );
+      await pairbeat(node2, 'cleanup');
+      await servesAlone(node2, ['node1', 'node2']);
+    },
     'the old host returns from a power cut without its containers': async () => {
       await node1.must(['crm', 'configure', 'property', 'stonith-action=off']);
       await site.syncSetUp();

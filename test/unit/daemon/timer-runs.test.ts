@@ -105,6 +105,15 @@ describe('the runs of a timer', () => {
     expect([active.stamp, passive.stamp]).toEqual([yesterday, yesterday]);
   });
 
+  it('exclude one that a stop has ended before systemd answers', async () => {
+    const { active, passive } = await pair();
+    Object.assign(active, { stamp: today, state: 'running' });
+    await active.poll();
+    active.state = 'dead';
+    await active.stop();
+    expect([active.stamp, passive.stamp]).toEqual([yesterday, yesterday]);
+  });
+
   it('keep the stamp of a removed resource, whose job may go on', async () => {
     const { active } = await pair();
     Object.assign(active, { stamp: today, state: 'running' });

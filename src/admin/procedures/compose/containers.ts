@@ -27,9 +27,12 @@ export interface Managed {
   readonly folder: string;
   /** Waits this long, or until the engine reports a change. */
   pause(ms: number): Promise<unknown>;
+  hasEngineProcess(): boolean;
 }
 
 export const runtimeName = (name: string): string => `pairbeat-compose-${name}`;
+
+const allPids = (): string[] => readdirSync('/proc').filter((name) => /^\d+$/.test(name));
 
 export const managed = (name: string, file: string): Managed => ({
   name,
@@ -37,6 +40,7 @@ export const managed = (name: string, file: string): Managed => ({
   compose: composeOf(file, name),
   folder: join('/run', runtimeName(name)),
   pause: delay,
+  hasEngineProcess: () => allPids().some((pid) => readStart(`/proc/${pid}/comm`, 16) === 'dockerd\n'),
 });
 
 /** The cluster's timeout for the operation ends the wait long before. */
@@ -120,8 +124,8 @@ export async function stopContainers(project: Managed): Promise<void> {
 function processesOf({ folder }: Managed): number[] {
   const ids = textOf(join(folder, 'containers')).match(/[\da-f]{64}/g) ?? [];
   const isInside = (groups: string): boolean => ids.some((id) => groups.includes(id));
-  return readdirSync('/proc')
-    .filter((pid) => /^\d+$/.test(pid) && isInside(readStart(`/proc/${pid}/cgroup`, 4096)))
+  return allPids()
+    .filter((pid) => isInside(readStart(`/proc/${pid}/cgroup`, 4096)))
     .map(Number);
 }
 
@@ -139,7 +143,8 @@ export async function stopForCertain(project: Managed, log: (line: string) => vo
         // The process has ended.
       }
     await project.pause(1000);
-    if (!error.message.endsWith('does not stop') && processesOf(project).length === 0) return;
+    // An engine that only hangs may still complete an earlier start.
+    if (!project.hasEngineProcess() && processesOf(project).length === 0) return;
   }
 }
 

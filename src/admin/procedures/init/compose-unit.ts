@@ -1,6 +1,7 @@
 /** Writes and removes the unit of a Compose project on this host. From there on, the project is a unit like any other. */
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { mayBeGenerated } from '../../../core/base/compose-unit.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { productFile } from '../../../io/system/product-files.ts';
@@ -26,7 +27,6 @@ import { type RunProgram, readUnit, runEach } from './systemd.ts';
 const done = success(undefined);
 const reload = ['systemctl', 'daemon-reload'] as const;
 export const unitNameOf = (name: string): string => `compose-${name}.service`;
-export const mayBeGenerated = (unit: string): boolean => /^compose-[\w-]+\.service$/.test(unit);
 
 function unitText({ name, file }: Pick<NewProject, 'name' | 'file'>): string {
   const command = (verb: string): string =>
@@ -43,9 +43,8 @@ WorkingDirectory=-${dirname(file).replaceAll('%', '%%')}
 RuntimeDirectory=${runtimeName(name)}
 ExecStartPre=${command('start')}
 ExecStart=${command('watch')}
-# The unit must not count as stopped while a container runs. The second line covers a crash of the first.
-ExecStopPost=-${command('stop')}
-ExecStopPost=${command('stop')}
+# A failed unit counts as stopped. So once there are containers, this repeats a stop that has crashed or cannot run.
+ExecStopPost=/bin/sh -c 'until "$$@" || test ! -e "$$RUNTIME_DIRECTORY/containers"; do sleep 1; done' sh ${command('stop')}
 TimeoutSec=infinity
 
 [Install]

@@ -1,6 +1,8 @@
 /** The steps of `pairbeat add service` and `remove` for a Compose project. */
+
+import { mayBeGenerated } from '../../../core/base/compose-unit.ts';
 import { success } from '../../../core/base/result.ts';
-import { mayBeGenerated, releaseUnit, undoUnit, writeUnit } from '../init/compose-unit.ts';
+import { releaseUnit, undoUnit, writeUnit } from '../init/compose-unit.ts';
 import type { NewProject } from '../init/host.ts';
 import { runProgram } from '../init/systemd.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';

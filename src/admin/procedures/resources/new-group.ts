@@ -75,6 +75,7 @@ export async function planGroup(
 
 export const groupLines = ({ address, place, isRouted }: NewGroup): string[] => [
   `The group ${place.name} is new, and gets the address ${address.ip}. It fails over and moves on its own.`,
+  'So the service must not use a volume or file system of another group. For such a service, use --beside instead.',
   ...(isRouted ? [routedText] : []),
 ];
 

@@ -162,6 +162,8 @@ it('trusts no project that another user can change or add a file to', () => {
   expect(untrustedPath(file)).toBeUndefined();
   const variables = put(join(dirname(file), '.env'), '', 0o666);
   expect(untrustedPath(file)).toBe(variables);
+  chmodSync(variables, 0o664);
+  expect(untrustedPath(file)).toBe(variables);
   chmodSync(dirname(file), 0o1777);
   expect(untrustedPath(file)).toBe(dirname(file));
 });

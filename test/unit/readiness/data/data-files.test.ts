@@ -1,6 +1,8 @@
+import { symlinkSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { choicesText, outermost } from '../../../../src/readiness/data/choices.ts';
-import { isData, withFolder } from '../../../../src/readiness/data/data-files.ts';
+import { isData, mountedData, withFolder } from '../../../../src/readiness/data/data-files.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 it.each([
   '/var/lib/misc/dnsmasq.leases',
@@ -40,6 +42,13 @@ it.each([
   ['/etc/shop.state', '/etc/shop.state'],
   ['/var/lib/shop.db', '/var/lib/shop.db'],
 ])('names for %s the folder %s', (file, folder) => expect(withFolder(file).folder).toBe(folder));
+
+it("counts a container's mount of a folder or file behind a link, and none of settings, logs or devices", () => {
+  const link = `${temporaryDirectory()}/data`;
+  symlinkSync('/var/lib', link);
+  const sources = [link, '/var/lib/dpkg/status', '/etc/passwd', '/var/log', '/dev/null', '/absent'];
+  expect(sources.flatMap(mountedData).map(({ folder }) => folder)).toEqual(['/var/lib', '/var/lib/dpkg/status']);
+});
 
 it('names a folder once, and none that lies in another', () => {
   const folders = ['/srv/a/b', '/srv/a', '/srv/ab', '/srv/a'].map((folder) => ({ folder }));

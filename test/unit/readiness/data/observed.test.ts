@@ -61,10 +61,10 @@ describe('the check of the data', () => {
     for (const descriptor of open) fs.closeSync(descriptor);
   });
 
-  it('names the folders that a container may write, and neither its logs nor a single file', async () => {
-    mounts.push(...['db', 'logs', 'db/notes', 'main.conf'].map((name) => `${folder}/${name}`));
-    for (const name of ['db/notes/a', 'logs/a', 'main.conf']) put(`${folder}/${name}`, '');
-    expect((await check([])).match(/(?<=keeps data in )[^,]+/g)).toEqual([`${folder}/db`]);
+  it('names the folders that a container may write, unless a volume has them', async () => {
+    mounts.push('/var/lib', '/opt');
+    const text = await check([], { isOnClusterMount: (path) => path === '/opt' });
+    expect(text.match(/(?<=keeps data in )[^,]+/g)).toEqual(['/var/lib']);
   });
 
   it('keeps a finding on a passive host, until its folder is deleted', async () => {

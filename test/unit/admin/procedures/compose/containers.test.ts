@@ -16,7 +16,7 @@ const printed = (output: string): ProgramEnd => ({ kind: 'exited', exitCode: 0, 
 
 /** An engine whose `compose stop` misses the containers of `compose run`. `onPause` ends a wait by throwing. */
 function engineWith(services: Record<string, object>, containers: FakeContainer[], onPause = (): void => {}) {
-  const state = { startedWith: [] as string[], isSilent: false, isStuck: false };
+  const state = { startedWith: [] as string[], isSilent: false, isStuck: false, isAlive: true };
   const stop = (ones: readonly FakeContainer[]): void => {
     for (const one of state.isStuck ? [] : ones) one.state = 'exited';
   };
@@ -24,6 +24,7 @@ function engineWith(services: Record<string, object>, containers: FakeContainer[
     name: 'wiki',
     folder: temporaryDirectory(),
     pause: async () => onPause(),
+    hasEngineProcess: () => state.isAlive,
     async docker(args) {
       if (state.isSilent) return { kind: 'timeout' };
       const named = containers.filter((one) => args.includes(idOf(one)));
@@ -106,6 +107,16 @@ describe('a stop', () => {
     state.isStuck = true;
     await stopForCertain(project, () => {});
     expect(pauses).toBe(5);
+  });
+
+  it('waits for an engine that hangs, until its process has ended', async () => {
+    let pauses = 0;
+    const { project, state } = engineWith({}, [{ service: 'web' }], () => {
+      state.isAlive = ++pauses < 3;
+    });
+    state.isSilent = true;
+    await stopForCertain(project, () => {});
+    expect(pauses).toBe(3);
   });
 
   it('leaves the containers of a removed unit running', async () => {

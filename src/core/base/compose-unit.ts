@@ -1,0 +1,2 @@
+/** Returns whether the unit has the name of one that Pairbeat writes for a Compose project. */
+export const mayBeGenerated = (unit: string): boolean => /^compose-[\w-]+\.service$/.test(unit);
