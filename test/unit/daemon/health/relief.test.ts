@@ -11,6 +11,7 @@ import {
 import type { OwnershipState } from '../../../../src/core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../../../src/core/node/state.ts';
 import { replicationAttribute } from '../../../../src/core/replication/report.ts';
+import { heldWritesText } from '../../../../src/core/volume/report.ts';
 import { ReliefDecision } from '../../../../src/daemon/health/relief.ts';
 import type { ClusterModel } from '../../../../src/protocol/cluster-model.ts';
 import type { GroupSituation } from '../../core/node/groups/situation.ts';
@@ -197,7 +198,7 @@ describe('a sick passive host', () => {
   const drbd = (state: string, holdsWrites: boolean): Attributes => ({
     [replicationAttribute(volume)]: `state=${state} role=primary`,
     ...(holdsWrites && {
-      [findingsAttribute(volume)]: formatFindings([{ level: 'outage', text: 'Writes are held.' }])!,
+      [findingsAttribute(volume)]: formatFindings([{ level: 'outage', text: heldWritesText }])!,
     }),
   });
 
