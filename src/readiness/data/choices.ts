@@ -5,10 +5,12 @@ import { refusalOf } from '../../core/kept-files/refusals.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
 import { mountOf } from '../../io/health/volumes.ts';
 import { pathsOf, readSets } from '../../io/kept-files/records.ts';
+import { mountPointsIn } from '../../io/system/mount-points.ts';
 import { type Acceptance, isNamedBy } from '../../protocol/readiness.ts';
 import { ignoredAfter, readRecord } from '../compare/record.ts';
 import { mountsFor, type SandboxHost } from '../sandbox/sandbox.ts';
 import { parseProperties } from '../unit-properties.ts';
+import { textOf } from '../units/unit-files.ts';
 import type { IsLocal } from './data-files.ts';
 import { presentData, stateFoldersOf } from './present-data.ts';
 
@@ -16,9 +18,13 @@ import { presentData, stateFoldersOf } from './present-data.ts';
 export const namedFoldersMax: number = 8;
 
 export interface LocalDisks {
+  /** A disk that a backup job mounts is not among them, because observing it would make its unmount fail. */
   readonly mountPoints: readonly string[];
   readonly isLocal: IsLocal;
 }
+
+export const staysMounted = (path: string, fstab: string): boolean =>
+  /^\/((var|srv|home|opt)(\/|$)|$)/.test(path) || mountPointsIn(fstab).includes(path);
 
 /** Returns the file systems that stay with this host. Copied and accepted paths do not count as local. */
 export function localDisks(host: SandboxHost, acceptance?: Acceptance): LocalDisks {
@@ -26,8 +32,9 @@ export function localDisks(host: SandboxHost, acceptance?: Acceptance): LocalDis
   const { shown, hidden } = mountsFor(host);
   const elsewhere = [...hidden, ...orElse([], () => pathsOf(readSets(host.directories)))];
   const disks = shown.filter(({ type, isWritable }) => isWritable && !/^(tmpfs|ramfs)$/.test(type));
+  const fstab = textOf('/etc/fstab');
   return {
-    mountPoints: disks.map(({ path }) => path),
+    mountPoints: disks.map(({ path }) => path).filter((path) => staysMounted(path, fstab)),
     isLocal: (path) =>
       !elsewhere.some((top) => isWithin(top, path)) &&
       disks.some((disk) => disk === mountOf(shown, path)) &&

@@ -1,9 +1,8 @@
 /** Observes through fanotify(7) which data files the units write and close between two runs of the checks. */
-import { closeSync, constants, fstatSync, readlinkSync, readSync } from 'node:fs';
-import { endianness } from 'node:os';
+import { closeSync, fstatSync, readlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { orElse, textAt } from '../../io/health/kernel-files.ts';
-import { call } from '../sandbox/calls.ts';
+import { Fanotify, type FileEvent, fileActions } from '../fanotify.ts';
 import { entryAt, isData } from './data-files.ts';
 
 export interface ClosedFile {
@@ -19,9 +18,6 @@ interface Pending {
   readonly dueTick: number;
 }
 
-const [FAN_CLOEXEC, FAN_NONBLOCK, FAN_MARK_ADD, FAN_MARK_FILESYSTEM, FAN_CLOSE_WRITE] = [1, 2, 1, 0x100, 8];
-const isLittleEndian = endianness() === 'LE';
-const eventBytes = 24;
 const tickMs = 500;
 /** Further events are dropped, because each holds its file's disk space, and costs CPU time. */
 const eventsPerTick = 512;
@@ -30,17 +26,16 @@ const settleTicks = 4;
 const foldersMax = 128;
 
 export class ClosedFiles {
-  readonly #buffer = Buffer.alloc(eventsPerTick * eventBytes);
   /** Both have one file for each unit and folder. */
   readonly #pending = new Map<string, Pending>();
   readonly #settled = new Map<string, ClosedFile & { readonly inode: number }>();
   #units: readonly string[] = [];
   #mountPoints: readonly string[] = [];
-  #group: number | undefined;
+  #group: Fanotify | undefined;
   #timer: NodeJS.Timeout | undefined;
   #ticks = 0;
 
-  /** A file of these mounts stays open for some seconds, so none may be one that the cluster unmounts. */
+  /** A file of these mounts stays open for some seconds, so none may be one that anybody unmounts. */
   observe(units: readonly string[], mountPoints: readonly string[]): void {
     this.#units = units;
     if (`${mountPoints}` === `${this.#mountPoints}`) return;
@@ -61,25 +56,16 @@ export class ClosedFiles {
 
   /** It also empties the queue. Without fanotify, as in a container, nothing is observed. */
   #subscribe(): void {
-    if (this.#group !== undefined) closeSync(this.#group);
-    const init = (): number =>
-      call('int fanotify_init(uint, uint)', FAN_CLOEXEC | FAN_NONBLOCK, constants.O_RDONLY | constants.O_NONBLOCK);
-    const group = this.#mountPoints.length === 0 ? undefined : orElse(undefined, init);
-    const flags = FAN_MARK_ADD | FAN_MARK_FILESYSTEM;
-    for (const path of group === undefined ? [] : this.#mountPoints)
-      orElse(0, () => call('int fanotify_mark(int, uint, uint64, int, str)', group, flags, FAN_CLOSE_WRITE, -1, path));
+    this.#group?.close();
+    const group =
+      this.#mountPoints.length === 0 ? undefined : orElse(undefined, () => new Fanotify(eventsPerTick, 'limited'));
+    for (const path of this.#mountPoints) orElse(undefined, () => group?.watchFileSystem(path, fileActions.closeWrite));
     this.#group = group;
   }
 
   #tick(): void {
     this.#ticks += 1;
-    const length = orElse(0, () => readSync(this.#group ?? -1, this.#buffer, 0, this.#buffer.length, null));
-    const view = new DataView(this.#buffer.buffer, this.#buffer.byteOffset);
-    for (let at = 0; at < length; at += view.getUint32(at, isLittleEndian)) {
-      const [descriptor, pid] = [view.getInt32(at + 16, isLittleEndian), view.getInt32(at + 20, isLittleEndian)];
-      if (descriptor >= 0 && !orElse(false, () => this.#hold(descriptor, pid))) closeSync(descriptor);
-    }
-    if (length === this.#buffer.length) this.#subscribe();
+    if (this.#group?.read((event) => this.#hold(event)) === eventsPerTick) this.#subscribe();
     for (const [key, { descriptor, unit, dueTick }] of this.#pending) {
       if (dueTick > this.#ticks) break;
       orElse(undefined, () => this.#settle(key, descriptor, unit));
@@ -88,8 +74,8 @@ export class ClosedFiles {
     }
   }
 
-  /** Returns whether it keeps the descriptor. The pid is 0 for a process outside this host's namespace. */
-  #hold(descriptor: number, pid: number): boolean {
+  /** Returns whether it keeps the descriptor. */
+  #hold({ descriptor, pid }: FileEvent): boolean {
     const status = fstatSync(descriptor);
     if (pid === 0 || !status.isFile() || status.nlink === 0 || this.#pending.size >= foldersMax) return false;
     const path = readlinkSync(`/proc/self/fd/${descriptor}`);

@@ -1,16 +1,10 @@
 /** Observes which files the units in a sandbox open and write, through fanotify(7). */
-import { closeSync, constants, fstatSync, readFileSync, readlinkSync, readSync } from 'node:fs';
-import { endianness } from 'node:os';
+import { fstatSync, readFileSync, readlinkSync, readSync } from 'node:fs';
 import { readStart } from '../../io/files/file-start.ts';
 import { parseMounts } from '../../io/health/volumes.ts';
-import { call } from '../sandbox/calls.ts';
+import { Fanotify, type FileEvent, fileActions } from '../fanotify.ts';
 import { isLog } from '../units/provided-paths.ts';
 
-const [FAN_CLOEXEC, FAN_NONBLOCK, FAN_UNLIMITED_QUEUE] = [1, 2, 0x10];
-const [FAN_MARK_ADD, FAN_MARK_FILESYSTEM] = [1, 0x100];
-const [FAN_CLOSE_WRITE, FAN_MODIFY, FAN_OPEN] = [8, 2, 0x20];
-const isLittleEndian = endianness() === 'LE';
-const eventBytes = 24;
 const pathsMax = 20_000;
 const logsMax = 32;
 const tailBytes = 16 << 10;
@@ -24,35 +18,18 @@ export class OpenedFiles {
   /** The kernel's descriptors are kept, because the service could replace the path of its log by a link. */
   readonly #logs = new Map<string, { readonly unit: string; readonly descriptor: number }>();
   readonly #units = new Map<number, `${string}.service`>();
-  readonly #buffer = Buffer.alloc(128 * eventBytes);
-  readonly #descriptor: number;
+  readonly #events = new Fanotify(128, 'unlimited');
 
   /** Throws if the kernel lacks fanotify. */
   constructor() {
-    const flags = FAN_CLOEXEC | FAN_NONBLOCK | FAN_UNLIMITED_QUEUE;
-    this.#descriptor = call('int fanotify_init(uint, uint)', flags, constants.O_RDONLY | constants.O_NONBLOCK);
-    const events = FAN_OPEN | FAN_MODIFY | FAN_CLOSE_WRITE;
+    const { open, modify, closeWrite } = fileActions;
     for (const { type, path } of parseMounts(readFileSync('/proc/self/mountinfo', 'utf8')))
-      if (type === 'overlay')
-        call(
-          'int fanotify_mark(int, uint, uint64, int, str)',
-          this.#descriptor,
-          FAN_MARK_ADD | FAN_MARK_FILESYSTEM,
-          events,
-          -1,
-          path,
-        );
+      if (type === 'overlay') this.#events.watchFileSystem(path, open | modify | closeWrite);
   }
 
   /** Takes the events that have arrived. */
   update(): void {
-    const view = new DataView(this.#buffer.buffer, this.#buffer.byteOffset);
-    for (let reads = 0, length = this.#read(); length > 0; length = ++reads < 100 ? this.#read() : 0)
-      for (let at = 0; at < length; at += view.getUint32(at, isLittleEndian)) {
-        const [descriptor, pid] = [view.getInt32(at + 16, isLittleEndian), view.getInt32(at + 20, isLittleEndian)];
-        const isWrite = Number(view.getBigUint64(at + 8, isLittleEndian)) !== FAN_OPEN;
-        if (descriptor >= 0 && !this.#note(descriptor, pid, isWrite)) closeSync(descriptor);
-      }
+    for (let reads = 0; reads < 100; reads += 1) if (this.#events.read((event) => this.#note(event)) === 0) break;
   }
 
   /** Returns the last lines of the logs that the unit has written. */
@@ -65,16 +42,9 @@ export class OpenedFiles {
     });
   }
 
-  #read(): number {
-    try {
-      return readSync(this.#descriptor, this.#buffer, 0, this.#buffer.length, null);
-    } catch {
-      return 0;
-    }
-  }
-
   /** Returns whether it keeps the descriptor. */
-  #note(descriptor: number, pid: number, isWrite: boolean): boolean {
+  #note({ descriptor, pid, actions }: FileEvent): boolean {
+    const isWrite = actions !== fileActions.open;
     const unit = this.#unitOf(pid);
     if (unit === 'other' || !fstatSync(descriptor).isFile()) return false;
     const path = readlinkSync(`/proc/self/fd/${descriptor}`);

@@ -76,14 +76,21 @@ function bindMountsOf(directory: string): (mountinfo: string) => string[] {
     );
 }
 
+/** The kernel opens other processes' files for an observer, such as our check of the data or a virus scanner, which only reads. */
+function filesOpenIn(pid: string): string[] {
+  const links = namesIn(`/proc/${pid}/fd`).map((fd) => `/proc/${pid}/fd/${fd}`);
+  const paths = links.map((link) => orElse('', () => readlinkSync(link)));
+  const isWritable = (link: string): boolean => orElse(false, () => (lstatSync(link).mode & 0o200) !== 0);
+  return paths.includes('anon_inode:[fanotify]') ? paths.filter((_, at) => isWritable(links[at]!)) : paths;
+}
+
 /** Returns the processes that have a file of the folder open or mounted. Their later writes would reach only the original. */
 export function processesUsing(directory: string): string[] {
   const bindMountsIn = bindMountsOf(directory);
   return namesIn('/proc').flatMap((pid) => {
     if (!/^\d+$/.test(pid)) return [];
-    const open = namesIn(`/proc/${pid}/fd`).map((fd) => orElse('', () => readlinkSync(`/proc/${pid}/fd/${fd}`)));
     const [mount] = bindMountsIn(textAt(`/proc/${pid}/mountinfo`));
-    const hasFile = [...open, ...textAt(`/proc/${pid}/maps`).split(/\s/)].some((path) =>
+    const hasFile = [...filesOpenIn(pid), ...textAt(`/proc/${pid}/maps`).split(/\s/)].some((path) =>
       path.startsWith(`${directory}/`),
     );
     if ((!hasFile && mount === undefined) || isSandboxed(pid)) return [];

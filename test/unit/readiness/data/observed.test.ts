@@ -1,9 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { processesUsing } from '../../../../src/admin/procedures/volume/folder.ts';
 import type { Acceptance } from '../../../../src/protocol/readiness.ts';
 import type { CheckContext } from '../../../../src/readiness/check.ts';
 import { dataCheck } from '../../../../src/readiness/data/check.ts';
+import { staysMounted } from '../../../../src/readiness/data/choices.ts';
 import { type ClosedFile, ClosedFiles } from '../../../../src/readiness/data/closed-files.ts';
 import { mountNamespace } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
@@ -92,6 +94,11 @@ describe('the check of the data', () => {
   });
 });
 
+it('observes no disk that somebody has mounted for a while', () => {
+  const paths = ['/', '/var', '/srv/shop', '/data', '/mnt/usb', '/backup', '/variants'];
+  expect(paths.filter((path) => staysMounted(path, '/dev/sdb1 /data ext4 defaults 0 2\n'))).toEqual(paths.slice(0, 4));
+});
+
 describe('the observer of closed files', () => {
   needs(mountNamespace);
   const unit = /^0::.*\/(.*)/m.exec(fs.readFileSync('/proc/self/cgroup', 'utf8'))![1]!;
@@ -128,6 +135,15 @@ describe('the observer of closed files', () => {
     spawnSync('cp', ['/proc/version', `${folder}/upload`]);
     spawnSync('cp', ['-p', '/bin/sh', `${folder}/release/sh`]);
     expect(taken()).toEqual(['/upload false']);
+  });
+
+  it('is no user of a folder that is to become a volume, unless it writes there', () => {
+    put(`${folder}/table`, 'rows');
+    vi.advanceTimersByTime(500);
+    expect(processesUsing(folder)).toEqual([]);
+    const descriptor = fs.openSync(`${folder}/table`, 'a');
+    expect(processesUsing(folder)).toHaveLength(1);
+    fs.closeSync(descriptor);
   });
 
   it('ignores the processes of other units', () => {
