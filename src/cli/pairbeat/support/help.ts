@@ -73,16 +73,25 @@ interface Match extends Omit<ManualPage, 'markdown'> {
   readonly excerpt?: string;
 }
 
-/** Returns the pages that contain every word. A word in the name counts most, then words in one sentence. */
+/** Tells whether a word of the text begins with `start`, so that "ports" does not find "reports". */
+function hasWord(text: string, start: string): boolean {
+  const escaped = start.replace(/[^\w ]/g, '\\$&');
+  return new RegExp(/^\w/.test(start) ? `(?<![a-z])${escaped}` : escaped, 'i').test(text);
+}
+
+/** Returns the pages that contain every word. The phrase and words in the name count most, then words in one sentence. */
 function search(pages: readonly ManualPage[], subject: string): Match[] {
   const words = subject.toLowerCase().match(/\S+/g) ?? [];
-  const wordsIn = (text: string): number => words.filter((word) => text.toLowerCase().includes(word)).length;
+  const wordsIn = (text: string): number => words.filter((word) => hasWord(text, word)).length;
+  const phraseIn = (text: string): number => Number(words.length > 1 && hasWord(text, words.join(' ')));
+  const rank = (text: string): number => wordsIn(text) + phraseIn(text);
   const scored = pages.flatMap(({ topic, title, markdown }) => {
     if (words.length === 0 || wordsIn(`${topic} ${markdown}`) < words.length) return [];
     const sentences = inlineText(markdown.replace(/^# .*/, '')).split(/\n|(?<=[a-z]\.) | ?\| ?/);
-    const hits = sentences.filter((text) => wordsIn(text) > 0).sort((a, b) => wordsIn(b) - wordsIn(a));
+    const hits = sentences.filter((text) => wordsIn(text) > 0).sort((a, b) => rank(b) - rank(a));
     const excerpt = hits[0]?.trim().replace(/^(#+|-|\d+\.) /, '') ?? '';
-    const score = 1000 * wordsIn(`${topic} ${title}`) + 100 * wordsIn(excerpt) + hits.length;
+    const name = `${topic} ${title}`;
+    const score = 1500 * phraseIn(`${name}\n${excerpt}`) + 1000 * wordsIn(name) + 100 * wordsIn(excerpt) + hits.length;
     return [{ score, match: { topic, title, excerpt } }];
   });
   return scored.sort((a, b) => b.score - a.score).map(({ match }) => match);

@@ -49,6 +49,23 @@ it('lists only the pages that contain every word, in any capitals', async () => 
   expect((await help('redfish', 'xyzzy')).code).toBe(64);
 });
 
+const searchIn = (pages: Record<string, string>, ...words: string[]): Promise<string[]> => {
+  const value = Object.entries(pages).map(([name, markdown]) => ({ topic: `start/${name}`, title: name, markdown }));
+  vi.mocked(readManual).mockReturnValueOnce({ ok: true, value });
+  return topicsOf('--search', ...words);
+};
+
+it('finds the beginning of a word, and not its middle', async () => {
+  const pages = { a: 'The node reports it.', b: 'Open the ports.', c: 'It reads compose.env.' };
+  expect(await searchIn(pages, 'port')).toEqual(['start/b']);
+  expect(await searchIn(pages, '.env')).toEqual(['start/c']);
+});
+
+it('lists a page that has the words as a phrase first', async () => {
+  const pages = { site: 'The site has a second link.', b: 'There is no second site.' };
+  expect(await searchIn(pages, 'second', 'site')).toEqual(['start/b', 'start/site']);
+});
+
 it.each([['../CONTRIBUTING.md'], ['([xyzzy'], [' '], ['--all', 'status'], ['--search'], ['--bogus']])(
   'refuses %j as wrong usage',
   async (...words) => expect(await help(...words)).toMatchObject({ code: 64, out: '' }),
