@@ -59,7 +59,23 @@ describe('pages', () => {
           // The README repeats some pages of the manual, which does not excuse them from the index.
           .filter((page) => index !== 'README.md' || dirname(page) === '.' || page === 'docs/README.md'),
     );
+    listed.push(...helpPages(read('docs/README.md')));
     expect(pages.filter((page) => page !== 'README.md' && !listed.includes(page))).toEqual([]);
+  });
+
+  it('that a newcomer reads in the repository link to no page that git lacks', () => {
+    const first = pages.filter((page) => /(^|^docs\/)README\.md$|^docs\/start\//.test(page));
+    expect(first).toEqual(expect.arrayContaining(['README.md', 'docs/README.md', 'docs/start/concepts.md']));
+    const dead = first.flatMap((page) =>
+      relativeLinks(read(page))
+        .filter((link) => generated.has(join(dirname(page), link.split('#')[0]!)))
+        .map((link) => `${page}: ${link}`),
+    );
+    expect(dead, 'Write "pairbeat help reference/NAME" instead').toEqual([]);
+  });
+
+  it('give "pairbeat help" only reference pages that exist', () => {
+    expect(pages.flatMap((page) => helpPages(read(page))).filter((page) => !exists(page))).toEqual([]);
   });
 
   it.each([
@@ -140,6 +156,10 @@ function anchors(markdown: string): string[] {
     seen.set(base, times + 1);
     return times === 0 ? base : `${base}-${times}`;
   });
+}
+
+function helpPages(markdown: string): string[] {
+  return [...markdown.matchAll(/`pairbeat help (reference\/[\w.-]+)`/g)].map(([, topic]) => `docs/${topic}.md`);
 }
 
 function namedPages(source: string): string[] {
