@@ -1,9 +1,9 @@
 /** Runs Compose as root for the file that `pairbeat add service` or `init` was given. */
 import { existsSync, lstatSync, realpathSync, type Stats } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { runProgram } from '../program.ts';
+import { basename, dirname, join, resolve } from 'node:path';
+import { type ProgramEnd, runProgram } from '../program.ts';
 import { textOf } from '../units/unit-files.ts';
-import { type Engine, EngineError } from './engine.ts';
+import { buildPaths, type Engine, EngineError } from './engine.ts';
 
 /** The main process of a generated unit. Its arguments are a verb, the project's name and the file. */
 export const unitProgram: string = 'compose-unit.js';
@@ -18,8 +18,10 @@ export const docker: Engine = (args, timeout = 10_000) => runProgram('docker', a
 
 const withParents = (path: string): string[] => (path === '/' ? [path] : [path, ...withParents(dirname(path))]);
 
-/** A member of the group docker can become root in any case. */
-export function untrustedPath(file: string): string | undefined {
+const nearest = (path: string): string => withParents(path).find(existsSync)!;
+
+/** Judges the file, its companions and the `named` paths. A member of the group docker can become root in any case. */
+export function untrustedPath(file: string, named: readonly string[] = []): string | undefined {
   const rows = (name: string): string[][] =>
     textOf(join('/etc', name))
       .split('\n')
@@ -31,16 +33,38 @@ export function untrustedPath(file: string): string | undefined {
   const ownGroups = groups.filter(([name, , , others]) => !others && users.some(([user]) => user === name));
   // The group's bits also show an access control list, so those of root's group are not trusted.
   const gids = [Number(dockerGid), ...ownGroups.map(([, , gid]) => Number(gid))];
-  const folder = dirname(file);
+  const paths = [file, ...companions.map((name) => join(dirname(file), name)), ...named];
+  const folders = paths.filter((path) => !existsSync(`${path}/`)).map((path) => realpathSync(nearest(dirname(path))));
   const isOpen = (path: string, status: Stats): boolean => {
     // The sticky bit protects the entries of a parent, but lets anyone add an override file to the folder itself.
-    const isProtected = status.isSymbolicLink() || ((status.mode & 0o1000) !== 0 && path !== folder);
+    const isProtected =
+      status.isSymbolicLink() || ((status.mode & 0o1000) !== 0 && !folders.includes(realpathSync(path)));
     return !isProtected && (status.mode & (gids.includes(status.gid) ? 0o002 : 0o022)) !== 0;
   };
-  return [file, ...companions.map((name) => join(folder, name))]
-    .filter(existsSync)
+  return [...new Set(paths.map(nearest))]
     .flatMap((path) => [...withParents(path), ...withParents(realpathSync(path))])
     .find((path) => !uids.includes(lstatSync(path).uid) || isOpen(path, lstatSync(path)));
+}
+
+function trust(file: string, named?: readonly string[]): void {
+  const untrusted = untrustedPath(file, named);
+  if (untrusted !== undefined)
+    throw new EngineError(`a user outside the group docker can change ${untrusted}, and could become root that way`);
+}
+
+const namesFiles = /\b(include|extends|env_file|label_file)["']?\s*:|COMPOSE_(FILE|ENV_FILES)/;
+const strace = ['strace', '-f', '-qq', '-xx', '--seccomp-bpf', '--trace=%file', '--signal=none'];
+
+/** Compose reports no included file. Unlike fanotify, strace also shows the links and the optional files that are missing. */
+function tracedPaths(end: ProgramEnd, cwd: string): string[] {
+  if (end.kind === 'timeout') throw new Error('"docker compose config" does not answer');
+  const calls = end.kind === 'exited' ? [...end.errorOutput.matchAll(/\w\((?:AT_FDCWD, )?"((?:\\x\w\w)+)"/g)] : [];
+  const paths = calls.map(([, hex = '']) => resolve(cwd, Buffer.from(hex.replaceAll('\\x', ''), 'hex').toString()));
+  // The earlier paths are the program's own.
+  const first = paths.findIndex((path) => dirname(path) === cwd);
+  if (paths.length === 0)
+    throw new EngineError('it names other files, and their check needs a working strace on this host');
+  return paths.slice(Math.max(first, 0)).filter((path) => !/^\/(proc\/|sys\/|dev\/null$)/.test(path));
 }
 
 /** With `--file`, Compose would ignore the override file. Without the file, it would search the parent folders. */
@@ -48,17 +72,26 @@ export const composeOf =
   (file: string, name?: string): Engine =>
   async (args, timeout = 10_000) => {
     if (!existsSync(file)) throw new EngineError(`${file} does not exist`);
-    const untrusted = untrustedPath(file);
-    if (untrusted !== undefined)
-      throw new EngineError(`a user outside the group docker can change ${untrusted}, and could become root that way`);
+    trust(file);
     const cwd = dirname(file);
     const isDefault = defaultNames.find((one) => existsSync(join(cwd, one))) === basename(file);
     const options = [...(name === undefined ? [] : ['--project-name', name]), ...(isDefault ? [] : ['--file', file])];
-    return runProgram('docker', ['compose', ...options, ...args], {
-      cwd,
-      timeout,
-      env: { PWD: cwd, HOME: rootHome() },
-    });
+    const run = ([program, ...first]: readonly string[], last: readonly string[]): Promise<ProgramEnd> =>
+      runProgram(program!, [...first, 'compose', ...options, ...last], {
+        cwd,
+        timeout,
+        env: { PWD: cwd, HOME: rootHome() },
+      });
+    const text = [file, ...companions.map((one) => join(cwd, one))].map((path) => textOf(path)).join('\n');
+    const isTraced = namesFiles.test(text);
+    if (isTraced || text.includes('build')) {
+      const end = await run([...(isTraced ? strace : []), 'docker'], ['config', '--format', 'json']);
+      if (isTraced) trust(file, tracedPaths(end, cwd));
+      // The trace is no message for a user, so the command itself reports a broken project.
+      if (end.kind === 'exited') trust(file, buildPaths(end.output));
+      else return end;
+    }
+    return run(['docker'], args);
   };
 
 /** A file may use `~`, and the registries' logins are there too. */

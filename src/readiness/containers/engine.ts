@@ -1,4 +1,5 @@
 /** Asks Docker or podman about containers, images and Compose projects, with their own commands. */
+import { resolve } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import type { Listener } from '../../io/system/listening-ports.ts';
 import type { ProgramEnd } from '../program.ts';
@@ -59,7 +60,7 @@ interface Inspected {
 
 interface ConfiguredService {
   readonly image?: string;
-  readonly build?: object;
+  readonly build?: { context?: string; dockerfile?: string; additional_contexts?: Record<string, string> };
   readonly pull_policy?: string;
   readonly restart?: string;
   readonly scale?: number;
@@ -143,6 +144,19 @@ export async function findImage(engine: Engine, name: string): Promise<Image | u
 function policyOf({ restart = 'no', deploy }: ConfiguredService): string {
   const condition = deploy?.restart_policy && (deploy.restart_policy.condition ?? 'any');
   return condition === undefined ? restart : ({ any: 'always', none: 'no' }[condition] ?? condition);
+}
+
+/** Returns the Dockerfiles in the output of `config`, and a file in each local build context. */
+export function buildPaths(output: string): string[] {
+  const parsed = parseConfiguration(output);
+  return Object.values(parsed.ok ? parsed.value.services : {}).flatMap(({ build = {} }) => {
+    const { context = '', dockerfile = 'Dockerfile', additional_contexts: others = {} } = build;
+    const files = [context, ...Object.values(others)].map((folder) => `${folder}/.dockerignore`);
+    return [
+      ...(context.startsWith('/') ? [resolve(context, dockerfile)] : []),
+      ...files.filter((file) => /^\/.+\//.test(file)),
+    ];
+  });
 }
 
 /** Compose applies the override file, `.env` and the profiles. It needs no engine for that. */
