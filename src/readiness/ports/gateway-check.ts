@@ -57,7 +57,8 @@ function aliasesOf(own: Identity, peer: Identity): Map<string, string> {
     .filter((network) => (peer.devices[network] ?? own.devices[network]) !== own.devices[network])
     .sort();
   return new Map([
-    ...[...own.addresses, ...peer.addresses].map((address) => [address, 'HOST'] as const),
+    ...peer.addresses.map((address) => [address, 'PEER'] as const),
+    ...own.addresses.map((address) => [address, 'OWN'] as const),
     ...renamed.map((network) => [peer.devices[network]!, `PEER(${network})`] as const),
     ...renamed.map((network) => [own.devices[network]!, `OWN(${network})`] as const),
   ]);
@@ -68,7 +69,7 @@ function ruleFindings({ basis, chains = {} }: GatewayReport, peer: GatewayReport
   const names = distinct(Object.keys({ ...chains, ...peer.chains })).sort();
   const differing = names.filter((name) => chains[name] !== peer.chains?.[name]);
   if (differing.length === 0) return [];
-  const text = `The NAT or filter rules differ from the peer's in the chain${differing.length > 1 ? 's' : ''} ${listed(differing, 3)}, so this host would treat forwarded packets differently. Compare "nft list ruleset" or "iptables-save" on both hosts, and load and save the same rules.`;
+  const text = `The NAT or filter rules differ from the peer's in the chain${differing.length > 1 ? 's' : ''} ${listed(differing, 3)}, so this host would treat forwarded packets differently. Compare "nft list ruleset" or "iptables-save" on both hosts, and load and save the same rules. An SNAT rule must not have the address of the other host.`;
   return [{ level: 'warning', text }];
 }
 

@@ -6,6 +6,8 @@ const foreign =
   /\b(f2b-|fail2ban|crowdsec|sshguard|miniupnpd|pairbeat_|wg-quick|docker|podman|netavark|cni[-\d]|kube-|libvirt|virbr|lx[cd]|br-[\da-f]{12})/i;
 const ban = /^(ip6? saddr|-s) ([\da-f.:]+(\/32|\/128)?|@\S+) (-j )?(drop|reject)\b/i;
 const remarks = /(-m comment --)?\bcomment ("(\\.|[^"\\])*"|\S+)|\bcounter\b( packets \d+ bytes \d+)?/g;
+/** A rule may match either host, or forward to it. But replies to the peer's address as a source would not return here. */
+const eitherHost = /(?<!(\bsnat\b.*\bto|-j SNAT) .*)\b(OWN|PEER)\b(?!\()/g;
 const targetOf = (rule: string): string[] =>
   [...rule.matchAll(/(?:\bjump|\bgoto|-[jg]) ([\w.-]+)/g)].map(([, name = '']) => name);
 const verdictOf = (rule: string): string =>
@@ -29,6 +31,7 @@ export function forwardingRules(
   const neutral = (rule: string): string =>
     rule
       .replace(/[\w.:-]+/g, (word) => aliases.get(word) ?? word.replace(/[\d.]+(?=:\d)/, alias))
+      .replace(eitherHost, 'HOST')
       .replace(/\{ (.*?) \}/g, (_, members: string) => `{ ${members.split(', ').sort().join(', ')} }`);
   const reached = new Set(chains.filter(({ isOnPath, table, name }) => isOnPath && !foreign.test(`${table} ${name}`)));
   const result = new Map<string, string[]>();

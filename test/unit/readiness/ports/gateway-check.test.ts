@@ -59,6 +59,7 @@ const withSet = (kind: string, type: string, elements: string): Node => ({
 });
 const off: Node = { texts: { [forward]: '0' } };
 const out = (device: string): string => `oifname "${device}" masquerade`;
+const fromBoth = 'ip saddr { 192.0.2.1, 192.0.2.2 } accept';
 const renamed = { devices: ['ens3', 'eth1'] };
 
 test('names forwarding that is off on either host', async () => {
@@ -90,6 +91,13 @@ test.each<[string, Node, Node, string?]>([
     withSet('map', 'inet_service : ipv4_addr', '80 : 10.9.9.8'),
     withSet('map', 'inet_service : ipv4_addr', ''),
   ],
+  ['a copied SNAT address', rules('snat ip to 192.0.2.1:1024-2048'), rules('snat ip to 192.0.2.1:1024-2048')],
+  [
+    'a copied SNAT address of iptables',
+    iptables('-A FORWARD -j SNAT --to-source 192.0.2.1'),
+    iptables('-A FORWARD -j SNAT --to-source 192.0.2.1'),
+    'FORWARD of the table "ip filter"',
+  ],
   ['a blocked network', rules('ip saddr 10.9.9.0/24 drop'), rules()],
   [
     'a chain that a rule jumps to',
@@ -112,6 +120,9 @@ test.each<[string, Node, Node]>([
   ['own addresses', rules('snat ip to 192.0.2.1:1024-2048'), rules('snat ip to 192.0.2.2:1024-2048')],
   ['a rule for the peer', rules('ip daddr 10.9.9.2 accept'), rules('ip daddr 10.9.9.1 accept')],
   ['the same rule for one host', rules('ip daddr 10.9.9.2 accept'), rules('ip daddr 10.9.9.2 accept')],
+  ['a rule for both hosts', rules(fromBoth), rules(fromBoth)],
+  ['SNAT to the service address', rules('snat to 192.0.2.100'), rules('snat to 192.0.2.100')],
+  ['SNAT for one host', rules('ip saddr 10.9.9.2 snat to 192.0.2.1'), rules('ip saddr 10.9.9.2 snat to 192.0.2.2')],
   ['own device names', rules(out('eth0')), { ...rules(out('ens3')), ...renamed }],
   ['rules for both names', rules(out('eth0'), out('ens3')), { ...rules(out('eth0'), out('ens3')), ...renamed }],
   [
