@@ -3,13 +3,12 @@ import { libc, linux, littleEndian } from '../../io/system/libc.ts';
 import { parseIptables } from './firewall/iptables.ts';
 import { needsPlainListing, parseNftables } from './firewall/nftables.ts';
 import type { Table } from './firewall/rules.ts';
-import { outputOf, textOf } from './system.ts';
+import { hasLegacyTables, savedRules } from './firewall/saved-rules.ts';
+import { outputOf } from './system.ts';
 
 const netlinkNetfilter = 12;
 /** NFT_MSG_GETGEN and NFT_MSG_NEWGEN. */
 const [getGeneration, newGeneration] = [0xa10, 0xa0f];
-
-const hasLegacyTables = (family: string): boolean => textOf(`/proc/net/${family}_tables_names`) !== '';
 
 /** Returns a number that each change of the rules increases. Legacy iptables has none. */
 export function firewallGeneration(): number | undefined {
@@ -41,15 +40,11 @@ export async function readFirewall(addresses: readonly string[]): Promise<Firewa
   let listedBytes = listing.length;
   let sets: string | undefined;
   for (const family of new Set(addresses.map((address) => (address.includes(':') ? 'ip6' : 'ip')))) {
-    // nft does not list the details of iptables' extensions.
-    const backends = { nft: listing === '' || listing.includes('"xt"'), legacy: hasLegacyTables(family) };
-    for (const [backend] of Object.entries(backends).filter(([, isUsed]) => isUsed)) {
-      const tool = `${family}tables-${backend}`;
-      const text = await outputOf(`${tool}-save`);
+    for (const { tool, isInNft, text } of await savedRules(family, listing, /"xt"/)) {
       listedBytes += text.length;
       if (text.includes('--match-set')) sets ??= await outputOf('ipset', 'save');
       const saved = parseIptables(text, tool, sets);
-      if (backend === 'nft') tables = tables.filter(({ name }) => !saved.some((table) => table.name === name));
+      if (isInNft) tables = tables.filter(({ name }) => !saved.some((table) => table.name === name));
       tables.push(...saved);
     }
   }

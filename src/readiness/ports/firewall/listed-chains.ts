@@ -1,5 +1,6 @@
 /** Lists the kernel's chains as text, without counters, for a comparison with the peer. */
-import { outputOf, textOf } from '../system.ts';
+import { outputOf } from '../system.ts';
+import { savedRules } from './saved-rules.ts';
 
 export interface ListedChain {
   /** The family and the name, such as `inet filter`. */
@@ -55,16 +56,12 @@ export async function listChains(): Promise<ListedChain[]> {
   // --terse omits the elements of sets, of which a list of banned addresses has very many.
   const listing = await outputOf('nft', '--stateless', '--terse', 'list', 'ruleset');
   let chains = await nftChains(listing);
-  for (const family of ['ip', 'ip6']) {
-    // nft does not list the details of iptables' extensions.
-    if (listing === '' || /chain (PREROUTING|FORWARD|POSTROUTING) /.test(listing)) {
-      const saved = savedChains(await outputOf(`${family}tables-nft-save`), family);
+  for (const family of ['ip', 'ip6'])
+    for (const { isInNft, text } of await savedRules(family, listing, /chain (PREROUTING|FORWARD|POSTROUTING) /)) {
+      const saved = savedChains(text, family);
       const isSaved = ({ table, name }: ListedChain): boolean =>
-        saved.some((one) => one.table === table && one.name === name);
+        isInNft && saved.some((one) => one.table === table && one.name === name);
       chains = [...chains.filter((chain) => !isSaved(chain)), ...saved];
     }
-    if (textOf(`/proc/net/${family}_tables_names`) !== '')
-      chains.push(...savedChains(await outputOf(`${family}tables-legacy-save`), family));
-  }
   return chains;
 }
