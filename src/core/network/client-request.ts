@@ -14,9 +14,9 @@ export interface UnitRequest extends ClientRequest {
   readonly unit: string;
 }
 
-/** A service that is still starting may have no port yet, or may only accept connections. A given URL is never provisional. */
+/** A service that is still starting may have no port yet, only accept connections, or answer 503. A given URL is never provisional. */
 export const isProvisional = (request: ClientRequest | undefined): boolean =>
-  request === undefined || (request.url.startsWith('tcp:') && request.accepts === 'any');
+  request === undefined || (/^(tcp|http)/.test(request.url) && request.accepts === 'any');
 
 /** The connection goes to `address`. A name in the URL is never looked up. */
 export interface AddressedRequest extends ClientRequest {

@@ -75,7 +75,10 @@ export class LateRequests {
     if (!setting.awaited.includes(unit) || !this.#running(unit)) return;
     const others = requests.filter((one) => one.unit !== unit);
     // A port that was open only for a moment must not become a request, whose failure would restart the unit.
-    const isBetter = !isProvisional(proposal) || (others.length === requests.length && isRepeated);
+    const isNewPort = others.length === requests.length && isRepeated;
+    const isHttp = (request?: ClientRequest): boolean => request?.url.startsWith('http') === true;
+    const isNewProtocol = isHttp(proposal) && !isHttp(requests.find((one) => one.unit === unit));
+    const isBetter = !isProvisional(proposal) || isNewPort || isNewProtocol;
     const awaited = setting.awaited.filter((one) => one !== unit || pauseMs !== undefined);
     if (proposal !== undefined && isBetter && others.length < unitRequestsSchema.maxItems) {
       log.write('notice', { code: 'request-improved', fields: { unit, url: proposal.url } });

@@ -8,6 +8,7 @@ import { RequestSetting } from '../../../../src/daemon/requests/setting.ts';
 const unit = 'shop.service';
 const tcp = { url: 'tcp://192.0.2.9:8080', accepts: 'any' } as const;
 const http = { url: 'http://192.0.2.9:8080/', accepts: 'below500' } as const;
+const unwell = { ...http, accepts: 'any' } as const;
 const given = { unit, url: tcp.url, accepts: 'success' } as const;
 
 async function boot(first: ClientRequest | undefined, awaited = [unit]) {
@@ -44,13 +45,26 @@ async function boot(first: ClientRequest | undefined, awaited = [unit]) {
   return host;
 }
 
-it.each([tcp, undefined])('replaces %j once the unit answers, and then stops trying', async (first) => {
+it.each([tcp, unwell, undefined])('replaces %j once the unit answers, and then stops trying', async (first) => {
   const host = await boot(first);
   await host.pass(45);
   host.propose = async () => http;
   await host.pass(20);
   expect(host.setting.current()).toEqual([{ unit, ...http }]);
   expect(host.setting.awaited).toEqual([]);
+});
+
+it('takes HTTP from a unit that answers 503, and keeps waiting for a good answer', async () => {
+  const host = await boot(tcp);
+  for (const [proposal, kept] of [
+    [unwell, unwell],
+    [tcp, unwell],
+    [http, http],
+  ] as const) {
+    host.propose = async () => proposal;
+    await host.pass(40);
+    expect(host.setting.current()).toEqual([{ unit, ...kept }]);
+  }
 });
 
 it('gives up after 10 minutes', async () => {
