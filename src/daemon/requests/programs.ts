@@ -2,12 +2,11 @@
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { mayBeGenerated } from '../../core/base/compose-unit.ts';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
 import { waitsForClients } from '../../io/requests/client-wait.ts';
-import { sampleUnit, threadsOf, type UnitSample } from '../../io/requests/unit-activity.ts';
+import { containerGroups, sampleUnit, threadsOf, type UnitSample } from '../../io/requests/unit-activity.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import { type AgentHost, type HookOutcome, serviceSurveyQueue } from '../../ports/agents.ts';
 import { type ClientAnswer, requestsWaitMs, type SurveyedService, type SurveyOrder } from '../../protocol/requests.ts';
@@ -24,21 +23,30 @@ export interface ServicePrograms {
 export const parseSurveyOrder: JsonParser<SurveyOrder> = jsonParser({ type: 'object', required: ['services'] });
 const parseServices: JsonParser<SurveyedService[]> = jsonParser({ type: 'array', items: { type: 'object' } });
 
+const runsDocker = /path=(\S*\/)?docker(-compose)? /;
+const isGenerated = (runtimeDirectory: string): boolean => runtimeDirectory.startsWith('pairbeat-compose-');
+
 export function servicePrograms(host: Pick<AgentHost, 'runHook'>, runDir: string): ServicePrograms {
   const program = productFile('dist/bin/service-survey.js');
-  const controlGroups = new Map<string, string>();
+  const known = new Map<string, string>();
   const run = (queue: string, file: string, args: readonly string[]): Promise<HookOutcome | undefined> =>
     new Promise((resolve) =>
       host.runHook({ file, args, queue, timeoutMs: requestsWaitMs, environment: {}, isQuiet: true }, resolve),
     );
   const systemctl = (unit: string, ...args: string[]): Promise<HookOutcome | undefined> =>
     run(`request ${unit}`, '/bin/systemctl', [...args, '--', unit]);
-  const controlGroupOf = async (unit: string): Promise<string> => {
-    if (!controlGroups.has(unit)) {
-      const shown = await systemctl(unit, 'show', '--property=ControlGroup', '--value');
-      if (shown?.kind === 'succeeded') controlGroups.set(unit, shown.said ?? `/system.slice/${unit}`);
-    }
-    return controlGroups.get(unit) ?? `/system.slice/${unit}`;
+  const fixed = async (unit: string, name: string): Promise<string | undefined> => {
+    const key = `${unit} ${name}`;
+    const shown = known.has(key) ? undefined : await systemctl(unit, 'show', `--property=${name}`, '--value');
+    if (shown?.kind === 'succeeded') known.set(key, shown.said ?? '');
+    return known.get(key);
+  };
+  /** Containers work outside their unit's control group, and only a generated unit lists them. */
+  const controlGroupsOf = async (unit: string): Promise<string[]> => {
+    const folder = await fixed(unit, 'RuntimeDirectory');
+    if (folder === undefined || runsDocker.test((await fixed(unit, 'ExecStart')) ?? '')) return [];
+    if (isGenerated(folder)) return containerGroups(join('/run', folder, 'containers'));
+    return [(await fixed(unit, 'ControlGroup')) || `/system.slice/${unit}`];
   };
   return {
     async survey(order) {
@@ -50,15 +58,17 @@ export function servicePrograms(host: Pick<AgentHost, 'runHook'>, runDir: string
       if (services.ok) return success({ services: services.value });
       return failure('request-not-sent', { reason: outcome?.said ?? outcome?.how ?? 'the agent host was lost' });
     },
-    // The containers of a Compose project work outside its unit's control group.
-    sample: async (unit, threadsMax) =>
-      mayBeGenerated(unit) ? { states: '', cpuMs: 0 } : sampleUnit(await controlGroupOf(unit), threadsMax),
+    sample: async (unit, threadsMax) => sampleUnit(await controlGroupsOf(unit), threadsMax),
     waitsForClients: async (unit, threadsMax, port) =>
-      waitsForClients(await threadsOf(await controlGroupOf(unit), threadsMax), port).catch(() => false),
+      waitsForClients(await threadsOf(await controlGroupsOf(unit), threadsMax), port).catch(() => false),
     async property(unit, name) {
       const shown = await systemctl(unit, 'show', `--property=${name}`, '--value');
       return shown?.kind === 'succeeded' ? shown.said : undefined;
     },
-    signal: (unit, signal) => void systemctl(unit, 'kill', `--signal=${signal}`),
+    // The signal would end the stop of a generated unit, and leave its containers running.
+    signal: (unit, signal) =>
+      void fixed(unit, 'RuntimeDirectory').then((folder) => {
+        if (folder !== undefined && !isGenerated(folder)) void systemctl(unit, 'kill', `--signal=${signal}`);
+      }),
   };
 }

@@ -9,13 +9,20 @@ export interface UnitSample {
 
 const read = (path: string): Promise<string> => readFile(path, 'latin1').catch(() => '');
 
-export const threadsOf = async (controlGroup: string, threadsMax: number): Promise<string[]> =>
-  (await read(`/sys/fs/cgroup${controlGroup}/cgroup.threads`)).match(/\d+/g)?.slice(0, threadsMax) ?? [];
+const readAll = async (controlGroups: readonly string[], name: string): Promise<string> =>
+  (await Promise.all(controlGroups.map((group) => read(`/sys/fs/cgroup${group}/${name}`)))).join('\n');
 
-export async function sampleUnit(controlGroup: string, threadsMax: number): Promise<UnitSample> {
-  const folder = `/sys/fs/cgroup${controlGroup}`;
+/** Returns the places of the containers in this list, for both of Docker's cgroup drivers. */
+export const containerGroups = async (list: string): Promise<string[]> =>
+  ((await read(list)).match(/\w{64}/g) ?? []).flatMap((id) => [`/system.slice/docker-${id}.scope`, `/docker/${id}`]);
+
+export const threadsOf = async (controlGroups: readonly string[], threadsMax: number): Promise<string[]> =>
+  (await readAll(controlGroups, 'cgroup.threads')).match(/\d+/g)?.slice(0, threadsMax) ?? [];
+
+export async function sampleUnit(controlGroups: readonly string[], threadsMax: number): Promise<UnitSample> {
   let states = '';
-  for (const thread of await threadsOf(controlGroup, threadsMax))
+  for (const thread of await threadsOf(controlGroups, threadsMax))
     states += /^State:\s+(\w)/m.exec(await read(`/proc/${thread}/status`))?.[1] ?? '';
-  return { states, cpuMs: Number(/^usage_usec (\d+)/.exec(await read(`${folder}/cpu.stat`))?.[1] ?? 0) / 1000 };
+  const usages = (await readAll(controlGroups, 'cpu.stat')).match(/(?<=^usage_usec )\d+/gm) ?? [];
+  return { states, cpuMs: usages.reduce((sum, usage) => sum + Number(usage), 0) / 1000 };
 }
