@@ -89,9 +89,10 @@ export const damage: Finding = {
   text: 'The file system accepts no writes, because ext4 has met errors again. Both copies have the damage, so the volume stays on this node. Stop its services and run e2fsck here, as "Check its file system" in docs/configure/volume.md describes.',
 };
 
-export const heldWritesText: string = 'All writes are held';
+/** A private attribute that is set beside the finding of `heldWrites`, whose text may change. */
+export const heldAttribute = (instance: string): string => `pairbeat-held-${instance}`;
 
 export const heldWrites = (wait: PeerWait | undefined, peer: DrbdPeer, nowMs: number): Finding[] =>
   wait === undefined || nowMs - wait.sinceMs < outageMs
     ? []
-    : [{ level: 'outage', text: `${heldWritesText}, because ${causeOfWait(wait.state, peer)}.` }];
+    : [{ level: 'outage', text: `All writes are held, because ${causeOfWait(wait.state, peer)}.` }];

@@ -20,8 +20,8 @@ import {
   type DrbdPeer,
   damage,
   drbdReport,
+  heldAttribute,
   heldWrites,
-  heldWritesText,
 } from '../../core/volume/report.ts';
 import { nextPeerWait, type PeerWait } from '../../core/volume/rules.ts';
 import { damageAttribute, type MarkerName, markerPath, scoreAttribute } from '../../core/volume/settings.ts';
@@ -53,7 +53,7 @@ function attributesOf(
   parts: DrbdReportParts,
   waits: PeerWaits,
   resource: ResourceConfiguration,
-): [report?: string | undefined, findings?: string | undefined] {
+): [report?: string | undefined, findings?: string | undefined, isHeld?: boolean] {
   const { engine, crm, directories, clock, drbd = { minorsOf, readDrbdState } } = parts;
   const { options, attributes } = engine.node;
   const { type, kind, args, written } = resource;
@@ -83,7 +83,7 @@ function attributesOf(
   };
   const held = minors.flatMap((minor) => heldWrites(waits.get(minor), peer, nowMs));
   const findings = [...held.slice(0, 1), ...(attributes.own.get(damageAttribute(written)) === '1' ? [damage] : [])];
-  return [formatReplicationReport(drbdReport(state, owner, peer)), formatFindings(findings)];
+  return [formatReplicationReport(drbdReport(state, owner, peer)), formatFindings(findings), held.length > 0];
 }
 
 /** Returns the time until the next call is due. */
@@ -101,7 +101,8 @@ export function publishDrbdReports(parts: DrbdReportParts, waits: PeerWaits): nu
     if (ownership !== 'running' || configuration.roleOf !== undefined) continue;
     for (const resource of configuration.resources.filter(({ type }) => traitsOf(type).replication === 'drbd')) {
       dueMs = idleMs;
-      const [report, findings] = attributesOf(parts, waits, resource);
+      const [report, findings, isHeld] = attributesOf(parts, waits, resource);
+      publish(heldAttribute(reportingNameOf(resource)), isHeld ? '1' : undefined);
       publish(replicationAttribute(reportingNameOf(resource)), isPeerMute && isShared ? undefined : report);
       publish(findingsAttribute(reportingNameOf(resource)), findings);
     }
@@ -116,7 +117,7 @@ export function awaitsPeerCopy({ attributes }: NodeState, { configuration }: Gro
       attributes.hidden.get(attributeOf(reportingNameOf(resource))) ?? '';
     return (
       traitsOf(resource.type).replication === 'drbd' &&
-      own(findingsAttribute).includes(heldWritesText) &&
+      own(heldAttribute) === '1' &&
       parseReplicationReport(own(replicationAttribute)).state === 'disconnected'
     );
   });

@@ -1,6 +1,5 @@
 /** node1 decides about its peer node2, by the rules of docs/reference/sick-hosts.md. */
 import { describe, expect, it } from 'vitest';
-import { findingsAttribute, formatFindings } from '../../../../src/core/findings/report.ts';
 import {
   reliefAttribute,
   type Sickness,
@@ -11,7 +10,7 @@ import {
 import type { OwnershipState } from '../../../../src/core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../../../src/core/node/state.ts';
 import { replicationAttribute } from '../../../../src/core/replication/report.ts';
-import { heldWritesText } from '../../../../src/core/volume/report.ts';
+import { heldAttribute } from '../../../../src/core/volume/report.ts';
 import { ReliefDecision } from '../../../../src/daemon/health/relief.ts';
 import type { ClusterModel } from '../../../../src/protocol/cluster-model.ts';
 import type { GroupSituation } from '../../core/node/groups/situation.ts';
@@ -197,9 +196,7 @@ describe('a sick passive host', () => {
 
   const drbd = (state: string, holdsWrites: boolean): Attributes => ({
     [replicationAttribute(volume)]: `state=${state} role=primary`,
-    ...(holdsWrites && {
-      [findingsAttribute(volume)]: formatFindings([{ level: 'outage', text: heldWritesText }])!,
-    }),
+    ...(holdsWrites && { [heldAttribute(volume)]: '1' }),
   });
 
   it.each<[string, Attributes, string]>([
