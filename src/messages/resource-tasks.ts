@@ -65,6 +65,10 @@ export const resourceTaskMessages = {
     what: 'Another command has added a resource named {id} meanwhile.',
     advice: 'Repeat the command.',
   },
+  'service-uses-mount': {
+    what: '{name} uses {folder}, which the resource {id} mounts. A new group could run on the other host, without that data.',
+    advice: 'Use --beside or --with instead of --address, and add the address with "pairbeat add address".',
+  },
   'service-would-disturb': {
     what: 'With {id}, the constraints and scores of this pair would have this effect: {effects}.',
     advice:

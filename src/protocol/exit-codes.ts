@@ -288,6 +288,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'address-differs': 'exists',
   'service-starts-later': 'exists',
   'service-id-taken': 'exists',
+  'service-uses-mount': 'unsafe',
   'service-would-disturb': 'unsafe',
   'volume-unknown': 'no-such-object',
   'volume-not-running': 'not-running',

@@ -62,6 +62,8 @@ export interface CheckedResource {
   readonly addresses: readonly string[];
   readonly isActive: boolean;
   readonly isActiveAtPeer: boolean;
+  /** For a resource that mounts a file system, the IDs of those that can run on the other host. */
+  readonly untied?: readonly string[];
 }
 
 /** The folder in the run directory in which each agent may list what must be equal on both nodes. */

@@ -1,6 +1,7 @@
 /** The checks of a node. A blocker hides the later findings about the same resource, so causes come before their effects. */
 import type { Check } from './check.ts';
 import { containersCheck, imagesCheck } from './containers/check.ts';
+import { untiedMountsCheck } from './data/used-mounts.ts';
 import { agentsCheck } from './host/agents-check.ts';
 import { bootCheck } from './host/boot-check.ts';
 import { filesCheck } from './host/files-check.ts';
@@ -28,6 +29,7 @@ export const checks: readonly Check[] = [
   filesCheck,
   webCheck,
   acceptable(volumesCheck()),
+  acceptable(untiedMountsCheck),
   acceptable(portsCheck),
   acceptable(backendsCheck),
   acceptable(gatewayCheck),

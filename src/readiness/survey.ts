@@ -23,7 +23,7 @@ export async function surveyHost(request: CheckRequest): Promise<Host> {
   return { self, peer, directories, resources, localAddresses, clusterAddresses, isOnClusterMount, ...units };
 }
 
-function mountsOf({ resources, directories }: CheckRequest): string[] {
+export function mountsOf({ resources, directories }: Pick<Host, 'resources' | 'directories'>): string[] {
   return resources.flatMap(({ agent, kind, instance, parameters, args }) => {
     const stored =
       kind === 'ocf' && traitsOf(agent).mounts ? readOcfParameters(directories.haDir, agent, instance) : undefined;

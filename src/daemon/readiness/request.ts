@@ -1,6 +1,8 @@
 /** Describes the resources, addresses and keys of the running daemon for the program `readiness-check`. */
 import { createHmac } from 'node:crypto';
+import { traitsOf } from '../../core/agent-kit/traits.ts';
 import type { Authentication } from '../../core/config/configuration.ts';
+import { dependenciesOf } from '../../core/config/resources/dependencies.ts';
 import { findGroup } from '../../core/node/groups/find-group.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -16,6 +18,21 @@ const addressesOf = (resources: readonly ClusterResource[]): string[] => [
   ...new Set(resources.flatMap(({ address }) => address ?? [])),
 ];
 
+const runsOnBoth = ({ clone, promotable }: ClusterResource): boolean => clone !== undefined && !promotable;
+
+/** Two resources share a host if both belong to one group, or need the host of one resource. */
+function untiedFrom(node: NodeState, model: readonly ClusterResource[], mount: ClusterResource): string[] {
+  const instanceOf = (key: string): string => findGroup(node, key)?.configuration.roleOf ?? key;
+  const anchorsOf = ({ key }: ClusterResource): string[] => {
+    const roles = node.groups.filter(({ configuration }) => configuration.roleOf === key).map((role) => role.key);
+    const needed = dependenciesOf([key, ...roles], node.options.crm?.stopOrder, 'sameNode');
+    const keys = new Set([key, ...[...needed.keys()].map(instanceOf)]);
+    return model.filter((one) => keys.has(one.key) && !runsOnBoth(one)).map((one) => one.group ?? one.key);
+  };
+  const own = anchorsOf(mount);
+  return model.filter((one) => !anchorsOf(one).some((anchor) => own.includes(anchor))).map((one) => one.id);
+}
+
 export function describeResources(
   node: NodeState,
   model: readonly ClusterResource[],
@@ -23,7 +40,8 @@ export function describeResources(
 ): Pick<CheckRequest, 'resources' | 'clusterAddresses'> {
   const addressed = model.filter(({ address }) => address !== undefined);
   const clusterAddresses = addressesOf(addressed);
-  const resources = model.flatMap(({ id, key, group, on, shouldRun, address }): CheckedResource[] => {
+  const resources = model.flatMap((resource): CheckedResource[] => {
+    const { id, key, group, on, shouldRun, address } = resource;
     const entry = findGroup(node, key)?.configuration.resources.find(
       ({ kind, written }) => kind === 'call' || written === id,
     );
@@ -43,6 +61,7 @@ export function describeResources(
         addresses: own.length > 0 ? own : clusterAddresses,
         isActive: isActive(on[node.options.self]),
         isActiveAtPeer: isActive(on[node.options.peer]),
+        ...(traitsOf(agent).mounts && !runsOnBoth(resource) && { untied: untiedFrom(node, model, resource) }),
       },
     ];
   });

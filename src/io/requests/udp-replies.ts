@@ -11,9 +11,12 @@ const indifferentPorts: readonly number[] = [67, 68, 162, 514, 546, 547, 1900, 5
 export const isWildcardUdp = ({ protocol, address, port }: Listener): boolean =>
   protocol === 'udp' && ['*', '0.0.0.0', '::'].includes(address) && !indifferentPorts.includes(port);
 
+export const unprovenPorts = (listeners: readonly Listener[]): number[] =>
+  [...new Set(listeners.filter((one) => isWildcardUdp(one) && !one.isPublished).map(({ port }) => port))].slice(0, 8);
+
 /** Returns the ports that may reply from the wrong address. A DNS server is tested with a second loopback address. */
 export async function doubtfulUdpPorts(listeners: readonly Listener[]): Promise<number[]> {
-  const ports = [...new Set(listeners.filter(isWildcardUdp).map(({ port }) => port))].slice(0, 8);
+  const ports = unprovenPorts(listeners);
   if (!ports.includes(53)) return ports;
   const reply = await queryDns({ address: '127.0.0.2', port: 53, from: '127.0.0.1' }, 1000).catch(() => undefined);
   return reply?.kind === 'dns' && reply.strayFrom === undefined ? ports.filter((port) => port !== 53) : ports;

@@ -10,6 +10,8 @@ export interface Listener {
   readonly address: string;
   readonly port: number;
   readonly device?: string;
+  /** A container engine forwards it, and the kernel gives each reply the address that was asked. */
+  readonly isPublished?: boolean;
 }
 
 export interface ListeningSocket extends Listener {

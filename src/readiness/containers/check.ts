@@ -63,10 +63,13 @@ async function surveyContainers(services: readonly Service[], show: typeof showU
 }
 
 /** An engine that fails has its finding in the check of the containers. */
-export async function writableMountsOf(service: Service): Promise<string[]> {
+export async function containersOfService(service: Service): Promise<readonly Container[]> {
   const [one] = await surveyContainers([service], showUnits).catch(() => []);
-  return one?.containers?.flatMap(({ writable }) => writable) ?? [];
+  return one?.containers ?? [];
 }
+
+export const writableMountsOf = async (service: Service): Promise<string[]> =>
+  (await containersOfService(service)).flatMap(({ writable }) => writable);
 
 const projectsOf = (surveys: readonly Survey[]): Projects =>
   Object.fromEntries(surveys.flatMap(({ service, project }) => (project ? [[service.unit, project]] : [])));

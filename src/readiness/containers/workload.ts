@@ -1,6 +1,11 @@
 /** Finds the containers that a unit runs. The engine is asked as the unit would ask it: with its program, user and settings. */
 import { basename, dirname, resolve } from 'node:path';
-import { type Listener, type ListeningSocket, mayRunContainers } from '../../io/system/listening-ports.ts';
+import {
+  type Listener,
+  type ListeningSocket,
+  mayRunContainers,
+  unitListeners,
+} from '../../io/system/listening-ports.ts';
 import { runAs } from '../program.ts';
 import { propertyOf, showUnits, type UnitProperties } from '../unit-properties.ts';
 import { accountOf, root } from '../units/account.ts';
@@ -122,18 +127,30 @@ export async function isDockerStopped(show: typeof showUnits = showUnits): Promi
   return propertyOf(unit!, 'LoadState') === 'loaded' && !isRunning(unit!);
 }
 
-/** Returns the published ports of a unit's containers, and the ports of those that use the host's network. */
-export async function containerListeners(unit: string, sockets: readonly ListeningSocket[]): Promise<Listener[]> {
+/** `project` names a Compose project that has no unit yet. */
+export async function unitContainers(unit: string, project?: string): Promise<Container[]> {
   try {
+    if (project !== undefined) return await listContainers(docker, projectFilter(project));
     const workload = await workloadOf((await showUnits([unit]))[0]!);
     if (workload === undefined || (workload.program === 'docker' && (await isDockerStopped()))) return [];
-    const containers = await workload.containers((await workload.project()).name);
-    const own = sockets.filter(({ controlGroup }) => containers.some(({ id }) => controlGroup.includes(id)));
-    const fixed = own.filter(({ port }) => port < 32768).map(({ controlGroup: _, ...listener }) => listener);
-    // A port in the kernel's ephemeral range may have been chosen at random.
-    const published = containers.flatMap((one) => one.published).filter(({ port }) => port < 32768 || port > 60999);
-    return [...published, ...fixed].sort((left, right) => left.port - right.port);
+    return await workload.containers((await workload.project()).name);
   } catch {
     return [];
   }
 }
+
+/** Returns the published ports of the containers, and the ports of those that use the host's network. */
+export function listenersIn(containers: readonly Container[], sockets: readonly ListeningSocket[]): Listener[] {
+  const groups = sockets
+    .map((one) => one.controlGroup)
+    .filter((group) => containers.some(({ id }) => group.includes(id)));
+  const own = [...new Set(groups)].flatMap((group) => unitListeners(sockets, new Map([['ControlGroup', [group]]])));
+  // A port in the kernel's ephemeral range may have been chosen at random.
+  const published = containers.flatMap((one) => one.published).filter(({ port }) => port < 32768 || port > 60999);
+  return [...published.map((one) => ({ ...one, isPublished: true })), ...own].sort(
+    (left, right) => left.port - right.port,
+  );
+}
+
+export const containerListeners = async (unit: string, sockets: readonly ListeningSocket[]): Promise<Listener[]> =>
+  listenersIn(await unitContainers(unit), sockets);

@@ -1,10 +1,11 @@
 /** Checks that a running DNS server answers from the cluster's address. No restart or move would correct that. */
 import { queryDns } from '../../io/requests/dns-query.ts';
-import { isWildcardUdp, replySetting, udpWarnings } from '../../io/requests/udp-replies.ts';
+import { isWildcardUdp, replySetting, udpWarnings, unprovenPorts } from '../../io/requests/udp-replies.ts';
 import { listenersCommand, listensOn, parseListeners, unitListeners } from '../../io/system/listening-ports.ts';
 import type { ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckResult, Host } from '../check.ts';
-import { distinct } from './endpoints.ts';
+import { containersOfService } from '../containers/check.ts';
+import { listenersIn } from '../containers/workload.ts';
 import { outputOf } from './system.ts';
 
 const addressesMax = 8;
@@ -34,14 +35,16 @@ async function strayFinding(host: Host, unit: string, address: string): Promise<
 async function run(host: Host): Promise<CheckResult> {
   const running = host.services.filter(({ isActive }) => isActive);
   const sockets = running.length === 0 ? [] : parseListeners(await outputOf(...listenersCommand));
-  const found = running.map(async ({ id: resource, unit, addresses, properties }): Promise<ReadinessFinding[]> => {
-    const listeners = unitListeners(sockets, properties).filter(isWildcardUdp);
+  const found = running.map(async (service): Promise<ReadinessFinding[]> => {
+    const { id: resource, unit, addresses, properties } = service;
+    const contained = listenersIn(await containersOfService(service), sockets);
+    const listeners = [...unitListeners(sockets, properties), ...contained].filter(isWildcardUdp);
     const asked = addresses.filter((address) => listeners.some((one) => one.port === 53 && listensOn(one, address)));
     const strays = await Promise.all(asked.slice(0, addressesMax).map((one) => strayFinding(host, unit, one)));
-    const others = distinct(listeners.map(({ port }) => port)).filter((port) => port !== 53);
+    const others = unprovenPorts(listeners).filter((port) => port !== 53);
     return [
       ...strays.flatMap((text) => (text === undefined ? [] : { level: 'warning' as const, resource, text })),
-      ...udpWarnings(unit, others.slice(0, 8)).map((text) => ({ level: 'note' as const, resource, text })),
+      ...udpWarnings(unit, others).map((text) => ({ level: 'note' as const, resource, text })),
     ];
   });
   return { checked: [], findings: (await Promise.all(found)).flat() };

@@ -168,9 +168,10 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     const [name, taken] = [shortName(facts), takenIds(cib)];
     const id = newId(taken, taken.has(name) ? `${name}-unit` : name);
     const activeOn = pair.nodes.filter((_, side) => surveys.value[side]!.unit.isActive);
+    const usedMounts = surveys.value.flatMap((one) => one.usedMounts ?? []);
     const own =
       request.address &&
-      (await planGroup(pair, situation.value, { address: request.address, serviceId: id, activeOn }));
+      (await planGroup(pair, situation.value, { address: request.address, serviceId: id, activeOn, usedMounts }));
     if (own?.ok === false) return own;
     const { group, cib: base = cib } = own?.value ?? {};
     const place = group ? success(group.place) : findPlace(situation.value, request, false);

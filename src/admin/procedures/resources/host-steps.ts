@@ -3,6 +3,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { setGivenBack } from '../../../io/agents/given-back-units.ts';
+import { doubtfulUdpPorts } from '../../../io/requests/udp-replies.ts';
+import { listenersCommand, parseListeners } from '../../../io/system/listening-ports.ts';
+import { listenersIn, unitContainers } from '../../../readiness/containers/workload.ts';
+import { usedMounts } from '../../../readiness/data/used-mounts.ts';
+import { parseProperties } from '../../../readiness/unit-properties.ts';
 import { surveyServices } from '../../local/service-survey.ts';
 import { guardDropIn } from '../../local/unit-guard/guard-files.ts';
 import { stopEarlierContainers, surveyUnit } from '../init/compose-unit.ts';
@@ -33,6 +38,8 @@ export interface UnitSurvey {
   readonly dataChoices?: readonly string[];
   /** The UDP ports of the running unit whose replies may come from the wrong address. */
   readonly doubtfulPorts?: readonly number[] | undefined;
+  /** Those of the `mounts` that it is known to use. */
+  readonly usedMounts?: readonly string[];
 }
 
 type UnitStep<Input = unknown, Answer = void> = NodeStep<{ readonly unit: string } & Input, Answer>;
@@ -75,6 +82,24 @@ async function start(run: RunProgram, node: string, unit: string, watchMs: numbe
   return failure('service-start-failed', { node, unit, log: await quoteLog(run, unit, since) });
 }
 
+async function surveyUse(
+  run: RunProgram,
+  { id, isActive, project }: UnitFacts,
+  mounts: readonly string[],
+): Promise<Pick<UnitSurvey, 'doubtfulPorts' | 'usedMounts'>> {
+  const output = (argv: Parameters<RunProgram>[0]): Promise<string> =>
+    run(argv).then((end) => (end.ok ? end.value : ''));
+  const order = { services: [{ unit: id, addresses: [] }], proposes: false, checksReplies: true };
+  const own = (isActive && (await surveyServices(run, order))[0]?.doubtfulPorts) || [];
+  const containers = await unitContainers(id, project?.name);
+  const sockets = containers.length === 0 ? [] : parseListeners(await output(listenersCommand));
+  const paths = [...(project ? [project.file] : []), ...containers.flatMap(({ writable }) => writable)];
+  return {
+    doubtfulPorts: [...new Set([...own, ...(await doubtfulUdpPorts(listenersIn(containers, sockets)))])],
+    usedMounts: usedMounts(parseProperties(await output(['systemctl', 'show', '--', id])), paths, mounts),
+  };
+}
+
 export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
   name: 'resources',
   on: ({ node, runDir, haDir, stateDir }) => ({
@@ -86,9 +111,8 @@ export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
       if (!triggers.ok) return triggers;
       const choices = await dataChoices(run, [own.value], { runDir, haDir, stateDir }, mounts);
       const mainNames = others.value.map(({ id }) => id);
-      const order = { services: [{ unit: own.value.id, addresses: [] }], proposes: false, checksReplies: true };
-      const doubtfulPorts = own.value.isActive ? (await surveyServices(run, order))[0]?.doubtfulPorts : undefined;
-      return success({ unit: own.value, triggers: triggers.value, mainNames, dataChoices: choices, doubtfulPorts });
+      const use = await surveyUse(run, own.value, mounts);
+      return success({ unit: own.value, triggers: triggers.value, mainNames, dataChoices: choices, ...use });
     },
     async setEnabled({ unit, isEnabled }) {
       const before = await readUnit(run, unit);

@@ -12,7 +12,7 @@ import type { TaskContext, TaskStep } from '../runner/task.ts';
 import { type NewAddress, planAddress, routedText } from './add-address.ts';
 import { followStep } from './join-steps.ts';
 import { type Addition, takenIds } from './place.ts';
-import { checkManaged, type Situation, withAddress } from './situation.ts';
+import { checkManaged, mountPointsOf, type Situation, withAddress } from './situation.ts';
 
 /** `place` is at the end of the new group, and so is also that of the service. */
 export interface NewGroup extends Addition, NewAddress {
@@ -25,6 +25,7 @@ export interface GroupRequest {
   readonly serviceId: string;
   /** The nodes on which the unit runs now, and so has its data. */
   readonly activeOn: readonly string[];
+  readonly usedMounts: readonly string[];
 }
 
 /** The stickiness outweighs the score, as in the group of `init`. The score 0 admits the peer in an opt-in cluster. */
@@ -51,11 +52,15 @@ function withGroup(cib: Cib, { primitive, place: { name }, node: first }: NewGro
 export async function planGroup(
   pair: RunningPair,
   situation: Situation,
-  { address, serviceId, activeOn }: GroupRequest,
+  { address, serviceId, activeOn, usedMounts }: GroupRequest,
 ): Promise<Result<{ readonly group: NewGroup; readonly cib: Cib }>> {
   const { cib, cluster } = situation;
   const existing = withAddress(cluster, address.ip);
   if (existing !== undefined) return failure('service-address-taken', { ip: address.ip, id: existing.id });
+  for (const resource of cluster.resources.filter(({ clone, promotable }) => clone === undefined || promotable)) {
+    const [folder = ''] = mountPointsOf({ cib, cluster: { ...cluster, resources: [resource] } });
+    if (usedMounts.includes(folder)) return failure('service-uses-mount', { name: serviceId, folder, id: resource.id });
+  }
   const managed = checkManaged(situation, []);
   const planned = managed.ok ? await planAddress(pair, cib, address, `${serviceId}-address`) : managed;
   if (!planned.ok) return planned;

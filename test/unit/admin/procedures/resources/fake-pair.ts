@@ -21,7 +21,7 @@ import type { Records } from '../../../../../src/readiness/rehearsal/record.ts';
 import { TaskRuns } from '../../../../support/task-runs.ts';
 import { ShellFixture } from '../../../cli/crm/shell-fixture.ts';
 
-type Unit = { -readonly [Name in keyof UnitFacts]: UnitFacts[Name] } & { failsToStart?: true };
+type Unit = { -readonly [Name in keyof UnitFacts]: UnitFacts[Name] } & { failsToStart?: true; usedMounts?: string[] };
 
 const nodes = ['node1', 'node2'] as const;
 
@@ -219,7 +219,8 @@ export class FakePair {
       survey: async ({ unit, configured }) => {
         const facts = { ...this.unit(node, unit) };
         const triggers = (facts.triggeredBy.match(/\S+/g) ?? []).map((name) => this.unit(node, name));
-        return success({ unit: facts, triggers, mainNames: configured.map((name) => this.unit(node, name).id) });
+        const mainNames = configured.map((name) => this.unit(node, name).id);
+        return success({ unit: facts, triggers, mainNames, usedMounts: facts.usedMounts ?? [] });
       },
       setEnabled: ({ unit, isEnabled }) =>
         change(unit, { isEnabled }).then(() => success(this.unit(node, unit).isEnabled)),

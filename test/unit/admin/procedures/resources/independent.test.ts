@@ -100,6 +100,17 @@ describe('add service --address', () => {
     expect(pair.actions).toEqual(['shop-address starts on node2', 'shop starts on node2']);
   });
 
+  it.each([
+    ['', refusal('service-uses-mount')],
+    ['clone everywhere data', done],
+  ])('judges a unit that uses a file system, with "%s"', async (clone, expected) => {
+    const pair = await withShop(
+      `primitive data Filesystem params device=nas:/a directory=/srv/a fstype=nfs\n${clone}\n`,
+    );
+    pair.unit('node2', 'shop').usedMounts = ['/srv/a'];
+    expect(await pair.runs.run(addService, alone)).toMatchObject(expected);
+  });
+
   it('removes the group again if the unit does not start', async () => {
     const pair = await withShop();
     const before = await pair.show();
