@@ -16,10 +16,12 @@ import { portsCheck } from './ports/ports-check.ts';
 import { repliesCheck } from './ports/replies-check.ts';
 import { serversCheck } from './servers/check.ts';
 import { unitsCheck } from './units/check.ts';
+import { timersCheck } from './units/timers-check.ts';
 
 export const checks: readonly Check[] = [
   agentsCheck(),
   unitsCheck,
+  acceptable(timersCheck),
   serversCheck,
   containersCheck(),
   acceptable(imagesCheck()),
