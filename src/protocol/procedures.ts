@@ -11,6 +11,9 @@ export const stepSerialCapability: string = 'stepserial';
 /** The record of an unfinished task, in the state directory. */
 export const taskRecordName: string = 'procedure.json';
 
+/** The task of the record that `remove` leaves on the peer while that host starts the services. */
+export const handOverName: string = 'remove (hand-over)';
+
 /** The note of a record that the status shows. Every user may read its text. */
 export const statusNote: string = 'status';
 

@@ -13,6 +13,7 @@ export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>
   'add postgresql': async () => (await import('./postgresql/interrupted.ts')).interruptedRun(),
   'add address': async () => (await import('./resources/add-address.ts')).addAddress,
   remove: async () => (await import('./resources/remove-resource.ts')).removeResource,
+  'remove (hand-over)': async () => (await import('./resources/hand-over-task.ts')).handOverTask,
   'remove --all': async () => (await import('./dissolve/remove-all.ts')).removeAll,
   replace: async () =>
     (await import('./replace/task.ts')).replaceTask((await import('./replace/login.ts')).withUnattendedLogin),

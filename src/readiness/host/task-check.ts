@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { isLocked } from '../../io/files/command-lock.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
-import { statusNote, taskFailureName, taskRecordName } from '../../protocol/procedures.ts';
+import { handOverName, statusNote, taskFailureName, taskRecordName } from '../../protocol/procedures.ts';
 import type { Check } from '../check.ts';
 
 const parseRecord: JsonParser<{ task: string; notes: Record<string, string> }> = jsonParser({
@@ -13,14 +13,14 @@ const parseRecord: JsonParser<{ task: string; notes: Record<string, string> }> =
   properties: { task: { type: 'string' }, notes: { type: 'object', additionalProperties: { type: 'string' } } },
 });
 
-/** Returns the steps for a run that cannot continue by itself. */
-function stepsFor(path: string, self: string): string {
+function textFor(path: string, self: string, isLeft: boolean): string {
   const record = parseRecord(readFileSync(path, 'utf8'));
-  if (!record.ok) return '';
-  const { task, notes } = record.value;
+  const { task, notes } = record.ok ? record.value : { task: '', notes: undefined };
+  // An unattended run repeats its attempts, so its note holds during them too. A hand-over takes no lock while its command runs.
+  if (notes?.[statusNote] || !isLeft || task === handOverName) return notes?.[statusNote] ?? '';
   return task === 'add postgresql'
     ? `"pairbeat add postgresql" has not finished. Start both hosts, and run "pairbeat resume" on ${self}. If the peer is lost for good, run "pairbeat resume --peer-lost" there`
-    : (notes[statusNote] ?? '');
+    : `a command that changes both hosts has not finished. Run "pairbeat resume" on ${self} to see and continue it`;
 }
 
 export const taskCheck: Check = {
@@ -29,10 +29,9 @@ export const taskCheck: Check = {
     const hasRecord = (): boolean => existsSync(join(stateDir, taskRecordName));
     // A command that ends meanwhile removes its record before it releases the lock.
     const isLeft = hasRecord() && !(await isLocked(runDir)) && hasRecord();
-    const text = `a command that changes both hosts has not finished. Run "pairbeat resume" on ${self} to see and continue it`;
     const failed = `a command that continued after a boot has failed. On ${self}, "journalctl -u pairbeat-resume" shows why, and "pairbeat resume" clears this finding`;
-    const steps = (): string => orElse('', () => stepsFor(join(stateDir, taskRecordName), self));
-    const texts = isLeft ? [steps() || text] : existsSync(join(stateDir, taskFailureName)) ? [failed] : [];
+    const text = orElse('', () => textFor(join(stateDir, taskRecordName), self, isLeft));
+    const texts = text ? [text] : existsSync(join(stateDir, taskFailureName)) ? [failed] : [];
     return { checked: [], findings: texts.map((one) => ({ level: 'warning', text: one })) };
   },
 };

@@ -15,7 +15,7 @@ import { replaceStripWithWitness } from './volume/protection.ts';
 import { volumePackages } from './volume/services.ts';
 import { addOnLogicalVolume, addWithPowerCuts, makePair } from './volume/set-up.ts';
 import { sickFaults } from './volume/sick.ts';
-import { bystanders, lastingChanges, reboot } from './volume/surroundings.ts';
+import { bystanders, cutDuringRemoval, lastingChanges, reboot } from './volume/surroundings.ts';
 
 const { values, positionals: named } = parseArgs({
   allowPositionals: true,
@@ -38,6 +38,7 @@ const titles: readonly string[] = [
   ...Object.keys(lastingChanges),
   'postgresql',
   'no-handler',
+  ...(named.includes('remove-cut') ? ['remove-cut'] : []),
 ];
 
 const selects = (word: string, title: string): boolean => word === title || title.split('/').includes(word);
@@ -88,6 +89,8 @@ function stepsOn(site: KernelSite): Step[] {
   addFaults('', lastingChanges);
   if (isChosen('postgresql'))
     for (const [name, work] of Object.entries(postgresqlStory(site))) add(`postgresql: ${name}`, work);
+  if (isChosen('remove-cut'))
+    add('remove-cut: the data returns without the peer', async () => cutDuringRemoval(pair, await pair.recovers()));
   if (isChosen('no-handler'))
     add('no-handler: the judge sees lost writes', async () => withoutHandler(pair, await pair.recovers()));
   return steps;

@@ -32,3 +32,14 @@ it.each([
   const context = { self: 'node1', directories: { stateDir: folder, runDir: folder } } as CheckContext;
   expect((await taskCheck.run(context)).findings).toEqual([{ level: 'warning', text: expect.stringMatching(text) }]);
 });
+
+it.each([
+  ['the note of a run during its next attempt', { task: 'remove', notes: { status: 'Run this.' } }, true, 1],
+  ["nothing for the hand-over of the peer's command", { task: 'remove (hand-over)', notes: {} }, false, 0],
+])('shows %s', async (_, record, isRunning, count) => {
+  const folder = temporaryDirectory();
+  writeFileSync(join(folder, 'procedure.json'), JSON.stringify(record));
+  if (isRunning) onTestFinished((await takeLock(folder))!);
+  const context = { self: 'node1', directories: { stateDir: folder, runDir: folder } } as CheckContext;
+  expect((await taskCheck.run(context)).findings).toHaveLength(count);
+});

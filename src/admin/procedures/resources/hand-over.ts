@@ -1,12 +1,17 @@
 /** Deletes resources, and starts the services that go back to systemd. A host can do both without its peer. */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import type { InstallationHints } from '../../../postgresql/server/types.ts';
+import { handOverName, statusNote } from '../../../protocol/procedures.ts';
 import { findDefinition } from '../../resources.ts';
 import { partsOf } from '../features.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
+import { resumedRecords } from '../runner/resume-unit.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { type RunningPair, runningPair } from '../runner/running-pair.ts';
+import type { Notes } from '../runner/task.ts';
+import type { TaskRecords } from '../runner/task-record.ts';
 import { waitFor } from '../runner/wait.ts';
 import type { KeptVolume } from '../volume/give-back.ts';
 import { checkReleased, withoutResources } from './delete.ts';
@@ -82,19 +87,58 @@ export async function startReleased(
   return results.find(({ ok }) => !ok) ?? released;
 }
 
-/** It returns the result of the commit. The command repeats the starts, and reports their failures. */
-export async function deleteAndStart(pair: RunningPair, { deletion, services }: HandOver): Promise<Result<unknown>> {
+/** A unit that fails to start is systemd's from now on. */
+export function startHere(pair: RunningPair, services: HostServices): Promise<Result<unknown>> {
   const [node] = pair.nodes;
-  const deleted = await deleteBanned(pair, deletion);
   const startUnit = async (unit: string): Promise<Result<unknown>> =>
     success(await pair.on(node, hostSteps).start({ unit, watchMs: 0 }));
-  if (deleted.ok) await startReleased(pair, node, services, startUnit).catch(() => undefined);
+  return startReleased(pair, node, services, startUnit);
+}
+
+/** Only the administrator can decide on such a disk, and nobody sees the output of an unattended run. */
+export function noteUndecided(notes: Notes, result: Result<unknown>): Result<unknown> {
+  const isUndecided = !result.ok && result.problem.code.startsWith('volume-kept-disk-');
+  if (isUndecided || (result.ok && notes.get(statusNote)))
+    notes.set(statusNote, result.ok ? '' : describeWithAdvice(result.problem));
+  return result;
+}
+
+/**
+ * It returns the result of the commit. The command repeats the starts, and reports their failures. Because the command's
+ * host can be lost, this host keeps a record of its own until the services run.
+ */
+export async function deleteAndStart(
+  pair: RunningPair,
+  plan: HandOver,
+  records: TaskRecords,
+): Promise<Result<unknown>> {
+  const earlier = records.read();
+  if (earlier.ok && earlier.value !== undefined && earlier.value.task !== handOverName)
+    return failure('procedure-unfinished', { node: pair.nodes[0], task: earlier.value.task });
+  records.write({
+    task: handOverName,
+    nodes: pair.nodes,
+    request: {},
+    plan,
+    begun: 1,
+    direction: 'perform',
+    notes: {},
+  });
+  const deleted = await deleteBanned(pair, plan.deletion);
+  const started = deleted.ok ? await startHere(pair, plan.services).catch(() => undefined) : deleted;
+  if (deleted.ok && !started?.ok) await records.watch?.();
+  else records.remove();
   return deleted;
 }
 
 export const handOverSteps: StepTable<{ readonly deleteAndStart: NodeStep<HandOver, unknown> }> = {
   name: 'handOver',
   on: (context) => ({
-    deleteAndStart: (input) => deleteAndStart(runningPair(context, [context.node, input.peer], 'remove'), input),
+    deleteAndStart: (input) =>
+      deleteAndStart(
+        runningPair(context, [context.node, input.peer], 'remove'),
+        input,
+        resumedRecords(context.stateDir),
+      ),
   }),
 };

@@ -2,16 +2,13 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById } from '../../../core/cib/edit.ts';
 import type { Cib, Constraint } from '../../../core/cib/model.ts';
-import { describeWithAdvice } from '../../../messages/catalogue.ts';
-import { statusNote } from '../../../protocol/procedures.ts';
-import { readAttribute, withAttributeChanges } from '../../attributes.ts';
 import { isChanging } from '../../drill/plan.ts';
 import { findDefinition } from '../../resources.ts';
 import { partsOf, type RemovalPart, type RemovedData, removalOf } from '../features.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth, peerOf } from '../runner/running-pair.ts';
 import type { Notes, Summary, TaskContext, TaskStep } from '../runner/task.ts';
-import { awaitCib, checkOnline, cibShows, waitFor } from '../runner/wait.ts';
+import { checkOnline, cibShows, waitFor } from '../runner/wait.ts';
 import { releaseSteps } from './compose-steps.ts';
 import { awaitDeleted, withoutResources } from './delete.ts';
 import {
@@ -22,17 +19,18 @@ import {
   type HostServices,
   handOverSteps,
   hostWaitMs,
+  noteUndecided,
   startReleased,
 } from './hand-over.ts';
 import { hostSteps } from './host-steps.ts';
 import { isData, type Removal, type RemovedUnit } from './plan-removal.ts';
+import { awaitJoin, isDeleted, isMarked, setMark } from './removal-mark.ts';
 import { readSituation, stateOf } from './situation.ts';
 import { replaceRequests } from './unit-request.ts';
 
 type Service = RemovedUnit | RemovedData;
 
 const timeoutMs = 300_000;
-const joinWaitMs = 15_000;
 
 const hostOf = (notes: Notes, service: Service): string =>
   notes.get(`host ${(service.kind === 'unit' && service.volumes?.[0]) || service.id}`) ?? service.node;
@@ -203,30 +201,11 @@ function servicesOn(notes: Notes, removal: Removal, node: string): HostServices 
   return services;
 }
 
-/** This attribute of the command's node lasts until the services are started. A record from a backup finds none. */
-const markName = 'pairbeat-removing';
-
-const markPlace = ({ configuration }: Cib, { pair }: TaskContext) =>
-  ({
-    scope: 'nodes',
-    nodeId: configuration.nodes.find(({ uname }) => uname === pair.nodes[0])?.id ?? pair.nodes[0],
-  }) as const;
-
-const setMark = (context: TaskContext, value: string | undefined): Promise<Result<unknown>> =>
-  context.pair.changeCib((cib) =>
-    success(withAttributeChanges(cib, [{ location: markPlace(cib, context), name: markName, value }])),
-  );
-
-const isMarked = (cib: Cib, context: TaskContext, removal: Removal): boolean =>
-  readAttribute(cib, markPlace(cib, context), markName) === idsIn(removal).join();
-const isDeleted = (cib: Cib, { resources }: Removal): boolean => resources.every(({ id }) => !findDefinition(cib, id));
-
-function markedStep(context: TaskContext, removal: Removal): Pick<TaskStep, 'isOutdated' | 'abandon'> {
+function markedStep(context: TaskContext, ids: readonly string[]): Pick<TaskStep, 'isOutdated' | 'abandon'> {
   return {
     async isOutdated() {
-      // A restored host has the CIB of its backup until it has joined its peer.
-      await awaitCib(context).then(() => waitFor(context, joinWaitMs, () => checkOnline(context.pair)));
-      return cibShows(context, (cib) => isDeleted(cib, removal) && !isMarked(cib, context, removal));
+      await awaitJoin(context);
+      return cibShows(context, (cib) => isDeleted(cib, ids) && !isMarked(cib, context.pair.nodes[0], ids));
     },
     abandon: () => setMark(context, undefined),
   };
@@ -278,11 +257,7 @@ async function handOver(context: TaskContext, notes: Notes, removal: Removal): P
     // A second attempt waits for a host that was lost during the first.
     return started.ok || started.problem.code !== 'procedure-node-unavailable' ? started : start();
   });
-  // Only the administrator can decide on such a disk, and nobody sees the output of an unattended run.
-  const isUndecided = !result.ok && result.problem.code.startsWith('volume-kept-disk-');
-  if (isUndecided || (result.ok && notes.get(statusNote)))
-    notes.set(statusNote, result.ok ? '' : describeWithAdvice(result.problem));
-  return result;
+  return noteUndecided(notes, result);
 }
 
 export function removalSteps(removal: Removal, context: TaskContext): TaskStep[] {
@@ -291,7 +266,8 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
   const [units, primaries] = [unitsIn(removal), primariesOf(removal)];
   const unitNames = units.map(({ unit }) => unit);
   const held = units.filter((unit) => unit.volumes === undefined);
-  const marked = markedStep(context, removal);
+  const ids = idsIn(removal);
+  const marked = markedStep(context, ids);
   const steps: (TaskStep | false)[] = [
     primaries.length > 0 && {
       ...marked,
@@ -311,7 +287,7 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
       isIrreversible: true,
       worksWithoutPeer: true,
       perform: (notes) => handOver(context, notes, removal),
-      holdsService: () => cibShows(context, (cib) => isDeleted(cib, removal) && isMarked(cib, context, removal)),
+      holdsService: () => cibShows(context, (cib) => isDeleted(cib, ids) && isMarked(cib, pair.nodes[0], ids)),
     },
     resources.length > 0 && {
       ...marked,

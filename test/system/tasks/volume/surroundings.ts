@@ -70,6 +70,19 @@ const twoVolumesAndSwappedDisks: Fault = async (pair, roles) => {
   await hasBoth(swapped.secondary);
 };
 
+/** The host of the command never returns. `systemd-escape` is the last program before the mount, and hangs until the cut. */
+export const cutDuringRemoval: Fault = async (pair, { primary, secondary }) => {
+  await primary.write('/var/tmp/hang', '#!/bin/sh\ntouch /run/reached\nexec sleep infinity\n');
+  await primary.must(['sh', '-ec', 'chmod +x /var/tmp/hang; mount --bind /var/tmp/hang /usr/bin/systemd-escape']);
+  await secondary.must(['sh', '-ec', 'systemctl disable heartbeat; sync']);
+  await secondary.must(['systemd-run', 'pairbeat', 'remove', '--all', '--yes']);
+  await until('the mount is next', async () => (await primary.run(['ls', '/run/reached'])).code === 0);
+  await pair.site.both((host) => host.powerOff());
+  await primary.powerOn();
+  await until('MariaDB runs', async () => (await primary.run(['systemctl', 'is-active', 'mariadb'])).code === 0);
+  await pair.judge(primary);
+};
+
 /** A pair can go through each of these only once. */
 export const lastingChanges: Readonly<Record<string, Fault>> = {
   'grow-then-cut': growThenPowerCut,

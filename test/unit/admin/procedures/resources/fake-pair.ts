@@ -57,6 +57,7 @@ export class FakePair {
   readonly units = { node1: new Map<string, Unit>(), node2: new Map<string, Unit>() };
   readonly offline = new Set<string>();
   readonly runs: TaskRuns;
+  readonly peerRuns: TaskRuns;
   /** Each of these resources fails as soon as it is configured. */
   readonly failing = new Set<string>();
   /** These resources are being started. */
@@ -73,6 +74,7 @@ export class FakePair {
 
   private constructor() {
     this.runs = new TaskRuns(this.#seenFrom('node1', 'node2'));
+    this.peerRuns = new TaskRuns(this.#seenFrom('node2', 'node1'));
   }
 
   #seenFrom(here: string, there: string): RunningPair {
@@ -84,7 +86,8 @@ export class FakePair {
         stepsThrough(async (step, input) => {
           if (!isReached(node)) return failure('procedure-node-unavailable', { node, state: 'offline' });
           if (table.name === 'rehearsal') return this.#rehearsalStep(node, step, input as never);
-          if (table.name === 'handOver') return deleteAndStart(this.#seenFrom(node, here), input as never);
+          if (table.name === 'handOver')
+            return deleteAndStart(this.#seenFrom(node, here), input as never, this.peerRuns.parts().records);
           return table.name === 'resources'
             ? this.#hostSteps(node as 'node1')[step as keyof HostSteps](input as never)
             : this.#otherStep(node, step);

@@ -1,7 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { removeAll } from '../../../../../src/admin/procedures/dissolve/remove-all.ts';
+import { handOverTask } from '../../../../../src/admin/procedures/resources/hand-over-task.ts';
 import { removeResource } from '../../../../../src/admin/procedures/resources/remove-resource.ts';
-import { currentStep, isServiceHeld } from '../../../../../src/admin/procedures/runner/run-task.ts';
+import { currentStep, isServiceHeld, resumeTask } from '../../../../../src/admin/procedures/runner/run-task.ts';
 import { readRemovedName } from '../../../../../src/cli/pairbeat/tasks/run-resources.ts';
 import { failure } from '../../../../../src/core/base/result.ts';
 import { removeById } from '../../../../../src/core/cib/edit.ts';
@@ -363,6 +364,55 @@ order after-data Mandatory: data-clone:promote service:start
     pair.onCall = () => undefined;
     await pair.runs.cutPower(removeResource, { name: 'data' }, 2);
     expect(pair.runs.record!.notes['status']).toBe('');
+  });
+
+  describe('on the peer, which loses power before the mount', () => {
+    async function interrupted(): Promise<FakePair> {
+      const pair = await FakePair.with(
+        volume.replace(/^(colocation|order) .*\n/gm, '').replace('10: node1', '10: node2'),
+      );
+      await new Promise((resolve) => {
+        pair.onCall = (step) => (step === 'mountAlone' ? (new Promise(resolve) as never) : undefined);
+        void remove(pair, 'data');
+      });
+      pair.calls.length = 0;
+      pair.onCall = () => undefined;
+      return pair;
+    }
+    const boot = (pair: FakePair) => resumeTask(handOverTask as never, false, pair.peerRuns.parts());
+
+    it('is finished at its boot, although the host of the command is lost', async () => {
+      const pair = await interrupted();
+      pair.offline.add('node1');
+      await boot(pair);
+      expect([pair.calls, pair.peerRuns.record]).toEqual([['node2 mountAlone'], undefined]);
+    });
+
+    it('leaves the steps for the status there if the disk is not verified', async () => {
+      const pair = await interrupted();
+      pair.offline.add('node1');
+      const fields = { id: 'data', node: 'node2', peer: 'node1', device: '/dev/b' };
+      pair.onCall = () => failure('volume-kept-disk-unverified', fields);
+      await boot(pair);
+      expect(pair.peerRuns.record!.notes['status']).toContain('drbdmeta - v08 /dev/b');
+    });
+
+    it('is left to the host of the command while that has its record, and is forgotten when that has finished', async () => {
+      const pair = await interrupted();
+      pair.peerRuns.peerActivity = { isRunning: true, task: 'remove' };
+      const [key, parts] = [new AbortController(), pair.peerRuns.parts()];
+      const pause = async () => key.abort();
+      await resumeTask(handOverTask as never, false, {
+        ...parts,
+        pair: { ...parts.pair, pause },
+        interrupted: key.signal,
+      });
+      expect([pair.calls, pair.peerRuns.record?.task]).toEqual([[], handOverTask.name]);
+      await remove(pair, 'data');
+      pair.calls.length = 0;
+      await boot(pair);
+      expect([pair.calls, pair.peerRuns.record]).toEqual([[], undefined]);
+    });
   });
 
   it('is refused while a resource needs it', async () => {
