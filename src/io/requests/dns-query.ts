@@ -22,18 +22,24 @@ export interface DnsQuery {
 }
 
 const repeatMs = 200;
+/** BIND answers only three queries for version.bind per second and network, whoever has sent them. */
+const alternativeMs = 30;
+const inClassA = [0, 1, 0, 1];
+const chaosText = [0, 16, 0, 3];
+
+const queryOf = (name: string, typeAndClass: readonly number[], recurses: boolean): Buffer =>
+  Buffer.from([
+    ...[0x70, 0x62, Number(recurses), 0, 0, 1, 0, 0, 0, 0, 0, 0],
+    ...name.split('.').flatMap((label) => (label === '' ? [] : [label.length, ...Buffer.from(label)])),
+    ...[0, ...typeAndClass],
+  ]);
 
 /**
  * Only a connected socket reports a closed port, but it drops an answer from another address. So an unconnected socket
  * repeats a query that has got no answer.
  */
 export async function queryDns({ address, port, name, from }: DnsQuery, timeoutMs: number): Promise<DnsReply> {
-  const labels = (name || 'version.bind').split('.').filter((label) => label !== '');
-  const question = Buffer.from([
-    ...[0x70, 0x62, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0],
-    ...labels.flatMap((label) => [label.length, ...Buffer.from(label)]),
-    ...(name ? [0, 0, 1, 0, 1] : [0, 0, 16, 0, 3]),
-  ]);
+  const question = name ? queryOf(name, inClassA, true) : queryOf('version.bind', chaosText, true);
   let source: string | undefined;
   const sockets: Socket[] = [];
   const timers: NodeJS.Timeout[] = [];
@@ -49,11 +55,13 @@ export async function queryDns({ address, port, name, from }: DnsQuery, timeoutM
         if (isResponse && sender.port === port) resolve({ kind: 'dns', status: bytes.readUInt8(3) & 15, ...stray });
         else if (isConnected) resolve({ kind: 'garbled' });
       });
-      socket.once('connect', () => {
-        source = socket.address().address;
-        socket.send(question);
-      });
-      socket.bind(0, from, () => (isConnected ? socket.connect(port, address) : socket.send(question, port, address)));
+      const send = (bytes: Buffer): void => (isConnected ? socket.send(bytes) : socket.send(bytes, port, address));
+      const begin = (): void => {
+        if (isConnected) source = socket.address().address;
+        send(question);
+        if (!name) timers.push(setTimeout(() => send(queryOf('localhost', inClassA, false)), alternativeMs));
+      };
+      socket.bind(0, from, () => (isConnected ? socket.connect(port, address, begin) : begin()));
     };
     timers.push(setTimeout(() => resolve({ kind: 'silent' }), timeoutMs));
     timers.push(setTimeout(() => ask(false), repeatMs));

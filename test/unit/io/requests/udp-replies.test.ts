@@ -33,6 +33,17 @@ it('reports the address that has answered, unless it is the one that was asked',
   expect(await ask(await server(address, 400))).toEqual({ kind: 'dns', status: 5 });
 });
 
+it('gets an answer from a server that drops the queries for its version, as BIND does above its rate limit', async () => {
+  const bind = createSocket('udp4');
+  await once(bind.bind(0, address), 'listening');
+  onTestFinished(() => void bind.close());
+  bind.on(
+    'message',
+    (bytes, from) => bytes.includes('version') || bind.send(bytes.fill(0x85, 2, 4), from.port, from.address),
+  );
+  expect(await queryDns({ address, port: bind.address().port }, 20_000)).toEqual({ kind: 'dns', status: 5 });
+});
+
 it('fails a request whose answer comes from another address of another host', async () => {
   const url = `dns://${address}:${await server('127.0.0.3')}`;
   expect((await sendRequest({ url, address, accepts: 'any' }, timeouts))?.cause).toContain('comes from 127.0.0.3');
