@@ -10,6 +10,10 @@ export const readinessMessages = {
     what: '[{resource} on ]{nodes}: {text}.',
     advice: 'Correct that on {nodes}. Then run "pairbeat readiness" to check it.',
   },
+  'readiness-data': {
+    what: '[{resource} on ]{nodes}: {text}.',
+    advice: 'Run one of these commands on {nodes}.',
+  },
   'readiness-difference': {
     what: 'The hosts differ for {resource}: {text}.',
     meaning: 'After a failover, clients may get another result.',

@@ -1,6 +1,7 @@
 /** Logs each finding of this node when it begins and when it ends. */
 import type { Log } from '../../ports/log.ts';
 import type { NodeReadiness, ReadinessFinding } from '../../protocol/readiness.ts';
+import { codeOf } from '../status/model-readiness.ts';
 
 export function logChanges(
   log: Log,
@@ -18,9 +19,11 @@ export function logChanges(
         code: 'readiness-finding-ended',
         fields: { resource, text: (summary ?? text).split('. ')[0]! },
       });
-  for (const { resource = '', text, level, differences, summary } of without(present, former))
+  for (const finding of without(present, former)) {
+    const { resource = '', text, level, summary } = finding;
     log.write(level === 'note' ? 'info' : 'warning', {
-      code: differences ? 'readiness-difference' : 'readiness-finding',
+      code: codeOf(finding),
       fields: { resource, nodes: self, text, ...(summary !== undefined && { summary }) },
     });
+  }
 }

@@ -6,8 +6,12 @@ import type { ListedResource } from './model-resources.ts';
 
 export interface VerdictFinding extends ReadinessFinding {
   readonly node: string;
-  readonly code: 'agent-finding' | 'readiness-finding' | 'readiness-difference';
+  readonly code: 'agent-finding' | ReturnType<typeof codeOf>;
 }
+
+/** A finding about data names its own remedies. */
+export const codeOf = ({ differences, folder }: ReadinessFinding): `readiness-${'difference' | 'data' | 'finding'}` =>
+  differences ? 'readiness-difference' : folder ? 'readiness-data' : 'readiness-finding';
 
 const isCertain = ({ level }: ReadinessFinding): boolean => level === 'blocker' || level === 'outage';
 
@@ -27,7 +31,7 @@ export function verdictFindings(
         (finding): VerdictFinding => ({
           ...finding,
           node,
-          code: finding.differences ? 'readiness-difference' : 'readiness-finding',
+          code: codeOf(finding),
         }),
       ),
   );
@@ -59,7 +63,9 @@ const hides = (cause: ReadinessFinding, { level }: ReadinessFinding): boolean =>
 
 /** The last word of an item's name is its file or setting. */
 const explains = (cause: VerdictFinding, { differences = [] }: VerdictFinding): boolean =>
-  isCertain(cause) || differences.some((name) => cause.text.includes(name.split(' ').at(-1)!));
+  isCertain(cause) ||
+  differences.some((name) => cause.text.includes(name.split(' ').at(-1)!)) ||
+  (cause.folder !== undefined && differences.every((name) => name.split(' ').at(-1)!.startsWith(`${cause.folder}/`)));
 
 export function withUnready(
   resources: readonly ListedResource[],
