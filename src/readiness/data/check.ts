@@ -7,6 +7,7 @@ import { propertyOf } from '../unit-properties.ts';
 import { choicesText, localDisks, namedFoldersMax, outermost } from './choices.ts';
 import type { ClosedFile, ClosedFiles } from './closed-files.ts';
 import { entryAt, type IsLocal, mountedData, withFolder } from './data-files.ts';
+import type { ObservedUnit } from './ended-writers.ts';
 import { presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
 import { type DataFolder, isDataJudged, judgeData, readDataFolders, writeDataFolders } from './record.ts';
 
@@ -14,6 +15,11 @@ const foldersMax = 64;
 const judged = 'judged';
 
 const nameOf = ({ properties, unit }: Service): string => propertyOf(properties, 'Id') || unit;
+
+function observedUnit(service: Service): ObservedUnit {
+  const pid = propertyOf(service.properties, 'MainPID');
+  return { name: nameOf(service), ...(Number(pid) > 0 && usersOf([pid]).length === 0 && { rootPid: pid }) };
+}
 
 async function foldersOf(service: Service, closed: readonly ClosedFile[], isLocal: IsLocal): Promise<DataFolder[]> {
   const { properties, isActive } = service;
@@ -66,7 +72,7 @@ export const dataCheck = (
     const forPeer = isJudged ? judged : '';
     if (services.length === 0) return { checked: [], findings: [], forPeer };
     const { mountPoints, isLocal } = localDisks(context, acceptance);
-    observer?.observe(services.map(nameOf), mountPoints);
+    observer?.observe(services.map(observedUnit), mountPoints);
     const folders = await update(context, observer?.take() ?? [], isLocal);
     const hint = isJudged ? '' : ' After "pairbeat readiness --judge-data", this makes the status DEGRADED.';
     const findings = folders.flatMap(({ unit, folder }): ReadinessFinding[] => {

@@ -4,10 +4,11 @@ import { dirname } from 'node:path';
 import { orElse, textAt } from '../../io/health/kernel-files.ts';
 import { Fanotify, type FileEvent, fileActions } from '../fanotify.ts';
 import { entryAt, isData } from './data-files.ts';
+import { EndedWriters, type ObservedUnit } from './ended-writers.ts';
 
 export interface ClosedFile {
   readonly path: string;
-  /** It is undefined if the process had ended before its control group was read. */
+  /** It is undefined if the process had ended before its control group was read, and nothing else points to a unit. */
   readonly unit: string | undefined;
   readonly uid: number;
 }
@@ -29,14 +30,15 @@ export class ClosedFiles {
   /** Both have one file for each unit and folder. */
   readonly #pending = new Map<string, Pending>();
   readonly #settled = new Map<string, ClosedFile & { readonly inode: number }>();
-  #units: readonly string[] = [];
+  readonly #ended = new EndedWriters();
+  #units: readonly ObservedUnit[] = [];
   #mountPoints: readonly string[] = [];
   #group: Fanotify | undefined;
   #timer: NodeJS.Timeout | undefined;
   #ticks = 0;
 
   /** A file of these mounts stays open for some seconds, so none may be one that anybody unmounts. */
-  observe(units: readonly string[], mountPoints: readonly string[]): void {
+  observe(units: readonly ObservedUnit[], mountPoints: readonly string[]): void {
     this.#units = units;
     if (`${mountPoints}` === `${this.#mountPoints}`) return;
     this.#mountPoints = mountPoints;
@@ -65,6 +67,7 @@ export class ClosedFiles {
 
   #tick(): void {
     this.#ticks += 1;
+    this.#ended.sample(this.#units);
     if (this.#group?.read((event) => this.#hold(event)) === eventsPerTick) this.#subscribe();
     for (const [key, { descriptor, unit, dueTick }] of this.#pending) {
       if (dueTick > this.#ticks) break;
@@ -82,10 +85,14 @@ export class ClosedFiles {
     // A mailbox gets its files from a folder named tmp, so the name is judged later.
     if (!isData(`${dirname(dirname(path))}/file`)) return false;
     const groups = /^0::(.*)/m.exec(textAt(`/proc/${pid}/cgroup`))?.[1]?.split(/\/| \(deleted\)/);
-    const unit = this.#units.find((name) => groups?.includes(name));
+    const unit = this.#units.find(({ name }) => groups?.includes(name))?.name;
     const key = `${unit} ${dirname(path)}`;
     if ((groups !== undefined && unit === undefined) || this.#pending.has(key)) return false;
-    this.#pending.set(key, { descriptor, unit, dueTick: this.#ticks + settleTicks });
+    this.#pending.set(key, {
+      descriptor,
+      unit: unit ?? this.#ended.unitOf(status.uid),
+      dueTick: this.#ticks + settleTicks,
+    });
     return true;
   }
 

@@ -1,13 +1,13 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { processesUsing } from '../../../../src/admin/procedures/volume/folder.ts';
 import type { Acceptance } from '../../../../src/protocol/readiness.ts';
 import type { CheckContext } from '../../../../src/readiness/check.ts';
 import { dataCheck } from '../../../../src/readiness/data/check.ts';
 import { staysMounted } from '../../../../src/readiness/data/choices.ts';
 import { type ClosedFile, ClosedFiles } from '../../../../src/readiness/data/closed-files.ts';
-import { mountNamespace } from '../../../support/abilities.ts';
+import { mountNamespace, otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { contextOf, put, said, serviceOf } from '../units/fixture.ts';
@@ -100,7 +100,7 @@ it('observes no disk that somebody has mounted for a while', () => {
 });
 
 describe('the observer of closed files', () => {
-  needs(mountNamespace);
+  needs(mountNamespace, otherUsers);
   const unit = /^0::.*\/(.*)/m.exec(fs.readFileSync('/proc/self/cgroup', 'utf8'))![1]!;
   let observer: ClosedFiles;
   const taken = (): string[] => {
@@ -113,7 +113,7 @@ describe('the observer of closed files', () => {
   beforeEach(() => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     observer = new ClosedFiles();
-    observer.observe([unit], ['/dev/shm']);
+    observer.observe([{ name: unit }], ['/dev/shm']);
   });
   afterEach(() => {
     observer.observe([], []);
@@ -137,6 +137,20 @@ describe('the observer of closed files', () => {
     expect(taken()).toEqual(['/upload false']);
   });
 
+  it("gives an ended user's file to the unit whose child has just ended, unless that user has a process", () => {
+    observer.observe([{ name: unit, rootPid: `${process.pid}` }], ['/dev/shm']);
+    vi.advanceTimersByTime(500);
+    fs.chmodSync(folder, 0o777);
+    const upload = () => spawnSync('cp', ['/proc/version', `${folder}/upload`], { uid: 47110, cwd: '/' });
+    upload();
+    expect(taken()).toEqual(['/upload true']);
+    fs.rmSync(`${folder}/upload`);
+    const login = spawn('sleep', ['600'], { uid: 47110, cwd: '/' });
+    onTestFinished(() => void login.kill());
+    upload();
+    expect(taken()).toEqual(['/upload false']);
+  });
+
   it('is no user of a folder that is to become a volume, unless it writes there', () => {
     put(`${folder}/table`, 'rows');
     vi.advanceTimersByTime(500);
@@ -147,7 +161,7 @@ describe('the observer of closed files', () => {
   });
 
   it('ignores the processes of other units', () => {
-    observer.observe(['other.service'], ['/dev/shm']);
+    observer.observe([{ name: 'other.service' }], ['/dev/shm']);
     put(`${folder}/file`, '');
     expect(taken()).toEqual([]);
   });

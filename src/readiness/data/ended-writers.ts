@@ -1,0 +1,37 @@
+/** Finds the unit of a writer that has already ended, such as the process that an FTP or mail server forks for one user. */
+import { namesIn, textAt } from '../../io/health/kernel-files.ts';
+import { entryAt } from './data-files.ts';
+
+export interface ObservedUnit {
+  readonly name: string;
+  /** The pid of its main process, if that runs as root, and so can fork a process for any user. */
+  readonly rootPid?: string;
+}
+
+/** The kernel adds a child's page faults to this counter when its parent has waited for it. */
+const childFaultsOf = (pid: string): string | undefined =>
+  textAt(`/proc/${pid}/stat`).split(') ').at(-1)?.split(' ')[8];
+
+const hasProcess = (uid: number): boolean =>
+  namesIn('/proc').some((pid) => /^\d/.test(pid) && entryAt(`/proc/${pid}`)?.uid === uid);
+
+export class EndedWriters {
+  #faults = new Map<string, string | undefined>();
+  #withEndedChild: readonly string[] = [];
+
+  /** Notes the units in which a child has ended since the last call. */
+  sample(units: readonly ObservedUnit[]): void {
+    const before = this.#faults;
+    this.#faults = new Map(units.flatMap(({ rootPid }) => (rootPid ? [[rootPid, childFaultsOf(rootPid)]] : [])));
+    this.#withEndedChild = units.flatMap(({ name, rootPid = '' }) =>
+      before.has(rootPid) && before.get(rootPid) !== this.#faults.get(rootPid) ? name : [],
+    );
+  }
+
+  /** Root, and a user who is logged in or runs a job, end processes at any time. */
+  unitOf(ownerUid: number): string | undefined {
+    return this.#withEndedChild.length === 1 && ownerUid !== 0 && !hasProcess(ownerUid)
+      ? this.#withEndedChild[0]
+      : undefined;
+  }
+}
