@@ -661,6 +661,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-no-data',
+    purpose: 'nginx, HAProxy, Apache and a stateless application get no finding about data in half an hour under load',
+    tier: 'release',
+    program: program('system/tasks/no-data.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'task-services',
     purpose: 'Services, addresses and a database are added and removed under clients, also with interruptions',
     tier: 'release',
@@ -690,6 +698,14 @@ export const suites: readonly Suite[] = [
     tier: 'release',
     program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up', '--etcd-first'),
     needs: ['hosts', 'kernels', 'witnesses'],
+    load: 'alone',
+  },
+  {
+    name: 'task-volume-remove-cut',
+    purpose: 'The host that keeps a removed volume mounts it after a power cut, without the host of the command',
+    tier: 'release',
+    program: program('system/tasks/volume.ts', 'remove-cut', '--deadtime', '10'),
+    needs: ['hosts', 'kernels'],
     load: 'alone',
   },
   {
