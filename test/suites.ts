@@ -669,6 +669,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-independent',
+    purpose: 'A service beside the group, a DNS server in its own group, and timers survive moves',
+    tier: 'release',
+    program: program('system/tasks/independent.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'task-services',
     purpose: 'Services, addresses and a database are added and removed under clients, also with interruptions',
     tier: 'release',
