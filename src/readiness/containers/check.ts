@@ -4,6 +4,7 @@ import type { ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
 import { propertyOf, showUnits, type UnitProperties } from '../unit-properties.ts';
 import { type Container, containerFault, EngineError, findImage, type Image, type Project } from './engine.ts';
+import { mountedPaths } from './mounts.ts';
 import { isDockerStopped, type Workload, workloadOf } from './workload.ts';
 
 interface Survey {
@@ -68,11 +69,15 @@ export async function containersOfService(service: Service): Promise<readonly Co
   return one?.containers ?? [];
 }
 
-export const writableMountsOf = async (service: Service): Promise<string[]> =>
-  (await containersOfService(service)).flatMap(({ writable }) => writable);
+export async function writableMountsOf(service: Service): Promise<string[]> {
+  const [one] = await surveyContainers([service], showUnits).catch(() => []);
+  return mountedPaths(one?.containers ?? [], one?.project);
+}
 
 const projectsOf = (surveys: readonly Survey[]): Projects =>
-  Object.fromEntries(surveys.flatMap(({ service, project }) => (project ? [[service.unit, project]] : [])));
+  Object.fromEntries(
+    surveys.flatMap(({ service, project }) => (project ? [[service.unit, { ...project, mounts: [] }]] : [])),
+  );
 
 /** podman-restart.service starts only these at boot. Docker also takes a power cut for a failure. */
 const startsAtBoot = ({ program }: Workload, policy: string): boolean =>

@@ -38,9 +38,16 @@ export interface ProjectService {
   readonly mayComplete: boolean;
 }
 
+/** A bind mount has only a path. A named volume has one only if it binds that folder. */
+export interface WritableMount {
+  readonly path?: string | undefined;
+  readonly volume?: string;
+}
+
 export interface Project {
   readonly name: string;
   readonly services: readonly ProjectService[];
+  readonly mounts?: readonly WritableMount[];
 }
 
 export interface Image {
@@ -68,13 +75,20 @@ interface ConfiguredService {
   readonly depends_on?: Record<string, { condition?: string }>;
   readonly ports?: unknown[];
   readonly healthcheck?: { disable?: boolean };
+  readonly volumes?: { type?: string; source?: string; read_only?: boolean }[];
+}
+
+interface Configuration {
+  readonly name: string;
+  readonly services: Record<string, ConfiguredService>;
+  readonly volumes?: Record<string, { name?: string; driver?: string; driver_opts?: Record<string, string> } | null>;
 }
 
 const parseInspected: JsonParser<Inspected[]> = jsonParser({
   type: 'array',
   items: { type: 'object', required: ['Id', 'Name', 'State', 'Config', 'HostConfig'] },
 });
-const parseConfiguration: JsonParser<{ name: string; services: Record<string, ConfiguredService> }> = jsonParser({
+const parseConfiguration: JsonParser<Configuration> = jsonParser({
   type: 'object',
   required: ['name', 'services'],
   properties: { name: { type: 'string' }, services: { type: 'object', additionalProperties: { type: 'object' } } },
@@ -159,6 +173,17 @@ export function buildPaths(output: string): string[] {
   });
 }
 
+/** A volume with another driver or other options has its data elsewhere, such as on an NFS server. */
+const mountsOf = ({ services, volumes }: Configuration): WritableMount[] =>
+  Object.values(services)
+    .flatMap((service) => service.volumes ?? [])
+    .flatMap(({ type, source, read_only }): WritableMount | [] => {
+      if (read_only || !source) return [];
+      if (type !== 'volume') return type === 'bind' ? { path: source } : [];
+      const { name = source, driver = 'local', driver_opts: { device, o = '' } = {} } = volumes?.[source] ?? {};
+      return driver === 'local' && (!device || /\br?bind\b/.test(o)) ? { volume: name, path: device } : [];
+    });
+
 /** Compose applies the override file, `.env` and the profiles. It needs no engine for that. */
 export async function readProject(compose: Engine): Promise<Project> {
   const parsed = parseConfiguration(await ask(compose, ['config', '--format', 'json']));
@@ -176,7 +201,7 @@ export async function readProject(compose: Engine): Promise<Project> {
       const isObtainable = build !== undefined || pull_policy !== 'never';
       return { name, image, isObtainable, policy, mayComplete: isAwaited(name) || !isServer };
     });
-  return { name: parsed.value.name, services };
+  return { name: parsed.value.name, services, mounts: mountsOf(parsed.value) };
 }
 
 /** Returns a clause about the first container that should serve and does not. */

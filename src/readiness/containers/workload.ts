@@ -46,7 +46,7 @@ export function projectOfRun(args: readonly string[]): Project | undefined {
   return { name: options.get('--name') ?? '', services: [service] };
 }
 
-function generatedWorkload([, , name = '', file = '']: readonly string[]): Workload {
+export function generatedWorkload(name: string, file: string): Workload {
   return {
     kind: 'generated',
     program: 'docker',
@@ -114,7 +114,7 @@ export async function workloadOf(properties: UnitProperties): Promise<Workload |
   if (!mayRunContainers(properties) || properties.has('RootDirectory') || properties.has('RootImage')) return undefined;
   for (const command of commandsOf(properties, 'ExecStart').filter(({ isExact }) => isExact)) {
     const { args } = command;
-    if (args[0]?.endsWith(`/dist/bin/${unitProgram}`)) return generatedWorkload(args);
+    if (args[0]?.endsWith(`/dist/bin/${unitProgram}`)) return generatedWorkload(args[2] ?? '', args[3] ?? '');
     const workload = await ownWorkload(properties, command);
     if (workload !== undefined) return workload;
   }

@@ -1,7 +1,9 @@
 /** Finds the folders for which an administrator has not chosen what a failover does, and words the choices. */
+import { dirname } from 'node:path';
 import { publicText } from '../../core/base/public-text.ts';
 import { isWithin } from '../../core/kept-files/entries.ts';
 import { refusalOf } from '../../core/kept-files/refusals.ts';
+import { isAnonymousVolume } from '../../core/volume/engine-volume.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
 import { mountOf } from '../../io/health/volumes.ts';
 import { pathsOf, readSets } from '../../io/kept-files/records.ts';
@@ -11,7 +13,7 @@ import { ignoredAfter, readRecord } from '../compare/record.ts';
 import { mountsFor, type SandboxHost } from '../sandbox/sandbox.ts';
 import { parseProperties } from '../unit-properties.ts';
 import { textOf } from '../units/unit-files.ts';
-import type { IsLocal } from './data-files.ts';
+import { entryAt, type IsLocal, isData, mountedData } from './data-files.ts';
 import { presentData, stateFoldersOf } from './present-data.ts';
 
 /** Further folders are named when these are settled. */
@@ -49,12 +51,21 @@ export const outermost = <One extends { readonly folder: string }>(all: readonly
     all.every((other, otherAt) => (other.folder === folder ? otherAt >= at : !isWithin(other.folder, folder))),
   );
 
-/** Returns the folders for the plan of a command. A unit that has never run has only declared its folders. */
-export function plannedFolders(shown: string, host: SandboxHost): string[] {
+/**
+ * Returns the folders for the plan of a command. A unit that has never run has only declared its folders.
+ * `sources` are the writable mounts of its containers, and the engine creates a folder for each that is missing.
+ */
+export function plannedFolders(shown: string, host: SandboxHost, sources: readonly string[] = []): string[] {
   const { isLocal } = localDisks(host);
   const properties = parseProperties(shown);
   const declared = stateFoldersOf(properties).flatMap((folder) => (isLocal(folder) ? { folder } : []));
-  return outermost([...declared, ...presentData(properties, isLocal)])
+  const mounted = sources
+    .filter(isLocal)
+    .flatMap((source) =>
+      entryAt(source) === undefined && isData(`${source}/`) ? { folder: source } : mountedData(source),
+    )
+    .filter(({ folder }) => isLocal(folder));
+  return outermost([...declared, ...mounted, ...presentData(properties, isLocal)])
     .slice(0, namedFoldersMax)
     .map(({ folder }) => folder);
 }
@@ -62,9 +73,27 @@ export function plannedFolders(shown: string, host: SandboxHost): string[] {
 /** The service has chosen the name, and root may paste the command into a shell. */
 const asArgument = (path: string): string => (/^[\w./@+-]+$/.test(path) ? path : 'FOLDER');
 
+function isOpenToUsers(folder: string): boolean {
+  const { uid = 0, mode = 0 } = entryAt(folder) ?? {};
+  return uid !== 0 || (mode & 0o022) !== 0 || (folder !== '/' && isOpenToUsers(dirname(folder)));
+}
+
+/** Returns where the data must go first, if `add volume` would refuse its present place. */
+function betterPlace(folder: string): string | undefined {
+  if (isAnonymousVolume(folder)) return 'a named volume';
+  if (entryAt(folder)?.isFile()) return 'a folder of its own';
+  return isOpenToUsers(dirname(folder)) ? 'a folder whose parents only root can change' : undefined;
+}
+
 export function choicesText(unit: string, folder: string): string {
   const path = folder.length <= 70 ? asArgument(folder) : 'FOLDER';
+  const place = betterPlace(folder);
+  const replicate = place
+    ? `Move it into ${place} and replicate that with "pairbeat add volume"`
+    : `Replicate it with "pairbeat add volume ${path} --device DEVICE"`;
   const copy =
-    refusalOf(folder, []) === undefined ? `, copy files that rarely change with "pairbeat add files ${path}",` : '';
-  return `${unit} keeps data in ${publicText(folder, 200)}, which stays behind in a failover. Replicate it with "pairbeat add volume ${path} --device DEVICE"${copy} or accept the loss with "pairbeat readiness accept --always ${path}".`;
+    refusalOf(folder, []) === undefined && !isAnonymousVolume(folder)
+      ? `, copy files that rarely change with "pairbeat add files ${path}",`
+      : '';
+  return `${unit} keeps data in ${publicText(folder, 200)}, which stays behind in a failover. ${replicate}${copy} or accept the loss with "pairbeat readiness accept --always ${path}".`;
 }

@@ -6,6 +6,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { newId } from '../../../core/cib/ids.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
 import { type ConfiguredVolume, volumesIn } from '../../../core/volume/configured.ts';
+import { engineVolumeAt } from '../../../core/volume/engine-volume.ts';
 import { isPlainPath } from '../../../core/volume/settings.ts';
 import { pathsOf, readSets } from '../../../io/kept-files/records.ts';
 import { findDefinition, primitivesWithin } from '../../resources.ts';
@@ -13,11 +14,12 @@ import { checkPair } from '../postgresql/add.ts';
 import { followsPrimary } from '../postgresql/configured.ts';
 import { timeStamp } from '../replace/replica.ts';
 import { findPlace, takenIds } from '../resources/place.ts';
-import { checkManaged, readSituation, type Situation, stateOf } from '../resources/situation.ts';
+import { checkManaged, readSituation, type Situation, stateOf, unitOf } from '../resources/situation.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
 import type { TaskCheck } from '../runner/task.ts';
 import { type Disk, logicalVolumePath, sizeText } from '../volume/disks.ts';
+import { dockerObstacle } from '../volume/docker.ts';
 import { type Content, measureFolder } from '../volume/folder.ts';
 import { type HostSurvey, volumeSteps } from '../volume/host-steps.ts';
 import { planLink } from './link.ts';
@@ -141,10 +143,13 @@ export async function checkVolume(pair: RunningPair, request: VolumeRequest): Pr
   if (!surveys.ok) return surveys;
   const software = checkSoftware(nodes, surveys.value);
   if (!software.ok) return software;
+  // If the cluster starts Docker itself, all its folders can follow it.
+  const hasDocker = cluster.resources.some((one) => members.includes(one.id) && unitOf(one) === 'docker.service');
+  const obstacle = dockerObstacle(directory, ...(hasDocker ? [] : surveys.value.map(({ dockerRoot }) => dockerRoot)));
+  if (obstacle !== undefined)
+    return failure('volume-folder-unsuitable', { node: nodes[0], directory, reason: obstacle });
   const [name, taken] = [
-    basename(directory)
-      .replace(/[^\w-]/g, '_')
-      .slice(0, 30),
+    (engineVolumeAt(directory) ?? basename(directory)).replace(/[^\w-]/g, '_').slice(0, 30),
     takenIds(cib),
   ];
   const id = newId(taken, taken.has(name) || !/^[a-z]/i.test(name) ? `volume-${name}` : name);

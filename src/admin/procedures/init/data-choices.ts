@@ -2,13 +2,22 @@
 import { type Result, success } from '../../../core/base/result.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
 import type { Host } from '../../../readiness/check.ts';
+import { plannedPaths } from '../../../readiness/containers/mounts.ts';
+import { generatedWorkload, isDockerStopped, workloadOf } from '../../../readiness/containers/workload.ts';
 import { choicesText, plannedFolders } from '../../../readiness/data/choices.ts';
 import { judgeData } from '../../../readiness/data/record.ts';
+import { parseProperties } from '../../../readiness/unit-properties.ts';
 import { attemptOn } from '../runner/node-steps.ts';
 import type { UnitFacts } from './host.ts';
 import type { RunProgram } from './systemd.ts';
 
-const properties = '--property=Id,MainPID,ControlGroup,StateDirectory,DynamicUser';
+/** What cannot be read now is left to the status. */
+async function containerPaths({ project }: UnitFacts, shown: string): Promise<string[]> {
+  const workload = project ? generatedWorkload(project.name, project.file) : await workloadOf(parseProperties(shown));
+  if (workload === undefined || (workload.program === 'docker' && (await isDockerStopped()))) return [];
+  const configured = await workload.project();
+  return plannedPaths(workload.engine, await workload.containers(configured.name), configured);
+}
 
 /** `mounts` are the folders that the cluster mounts. */
 export async function dataChoices(
@@ -18,10 +27,12 @@ export async function dataChoices(
   mounts: readonly string[] = [],
 ): Promise<string[]> {
   const isOnClusterMount = (path: string): boolean => mounts.some((mount) => isWithin(mount, path));
-  const choices = units.map(async ({ id }) => {
-    const shown = await run(['systemctl', 'show', properties, '--', id]);
-    const folders = shown.ok ? plannedFolders(shown.value, { directories, isOnClusterMount }) : [];
-    return folders.map((folder) => choicesText(id, folder));
+  const choices = units.map(async (unit) => {
+    const shown = await run(['systemctl', 'show', '--', unit.id]);
+    if (!shown.ok) return [];
+    const sources = await containerPaths(unit, shown.value).catch(() => []);
+    const folders = plannedFolders(shown.value, { directories, isOnClusterMount }, sources);
+    return folders.map((folder) => choicesText(unit.id, folder));
   });
   return (await Promise.all(choices)).flat();
 }

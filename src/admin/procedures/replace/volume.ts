@@ -13,6 +13,7 @@ import type { RunningPair } from '../runner/running-pair.ts';
 import { readSource, withEntry } from '../volume/copies.ts';
 import { copySteps, createCopy, type NewDisk, withMetadata } from '../volume/copy-steps.ts';
 import { wipeDisk } from '../volume/disks.ts';
+import { createDockerVolume } from '../volume/docker.ts';
 import { checkFolder, measureFolder, setAside } from '../volume/folder.ts';
 import { volumeSteps } from '../volume/host-steps.ts';
 import { findMissingSoftware } from '../volume/needs.ts';
@@ -65,6 +66,7 @@ export const newCopySteps = ({ node, ...directories }: NodeContext): NewCopyStep
         () => host.takeDown(volume),
         // The agent would attach a cloned disk, which claims to be the survivor's.
         () => (disk ? createCopy(node, volume, disk) : wipeDisk(node, volume.disks[node]!, volume.uuid)),
+        () => createDockerVolume(volume.directory),
         async () => {
           const { directory } = volume;
           if (!existsSync(directory) || readdirSync(directory).length === 0) return success(undefined);

@@ -22,6 +22,7 @@ import {
   type VolumeGroup,
   wipeDisk,
 } from './disks.ts';
+import { createDockerVolume, findDockerRoot } from './docker.ts';
 import { checkFolder, putBack, setAside } from './folder.ts';
 import { findMissingSoftware } from './needs.ts';
 
@@ -31,6 +32,7 @@ export interface HostSurvey {
   /** The numbers of the DRBD devices and the TCP ports that this host uses or has configured. */
   readonly minors: readonly number[];
   readonly ports: readonly number[];
+  readonly dockerRoot?: string | undefined;
 }
 
 type Folders = { readonly directory: string; readonly kept: string };
@@ -75,6 +77,7 @@ async function survey(runDir: string): Promise<HostSurvey> {
     hasAgent: hasAgent(runDir, 'Volume'),
     minors: [...numbersIn(read(procDrbd), /^ *(\d+): cs:/gm), ...numbersIn(configured, /minor (\d+)/g)],
     ports: [...listening, ...numbersIn(configured, /address.*:(\d+);/g)],
+    dockerRoot: await findDockerRoot(),
   };
 }
 
@@ -119,7 +122,11 @@ export const volumeSteps: StepTable<VolumeSteps> = {
         () => wipeDisk(node, settings.disks[node]!, settings.uuid),
         () => removeLogicalVolume(settings.disks[node]!, settings.uuid),
       ),
-    setAside: ({ directory, kept }) => setAside(directory, kept),
+    setAside: ({ directory, kept }) =>
+      inOrder(
+        () => createDockerVolume(directory),
+        () => setAside(directory, kept),
+      ),
     putBack: ({ directory, kept }) => putBack(directory, kept),
   }),
 };

@@ -67,3 +67,12 @@ it("puts no service's odd name into a command", () => {
   expect(text.match(/"pairbeat [^"]*"/g)?.join()).not.toContain('reboot');
   expect(text).not.toContain('\n');
 });
+
+it.each([
+  [`/var/lib/docker/volumes/${'3f'.repeat(32)}/_data`, 'a named volume'],
+  ['/var/lib/dpkg/status', 'a folder of its own'],
+  ['/tmp/wiki/data', 'a folder whose parents only root can change'],
+])('advises no volume at %s, which "add volume" refuses', (folder, place) => {
+  expect(choicesText('shop.service', folder)).toContain(`Move it into ${place} and`);
+  expect(choicesText('shop.service', folder)).not.toContain('--device');
+});

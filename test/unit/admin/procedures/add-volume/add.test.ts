@@ -264,3 +264,29 @@ it('reads pasted arguments, and gives every option an effect', () => {
     expect(readVolumeRequest('/srv/data', flags)).toMatchObject({ problem: { code: 'usage' } });
   for (const path of ['', '/', '/srv/my data']) expect(readVolumeRequest(path, { device }).ok).toBe(false);
 });
+
+const withDocker = (node: string, dockerRoot: string): void => {
+  world.answers[`${node} survey`] = () => success({ ...(answers['survey'] as object), dockerRoot });
+};
+
+it("gives Docker's volume its own name", async () => {
+  const { fake, add } = await setUp();
+  withDocker('node1', '/var/lib/docker');
+  await add({ directory: '/var/lib/docker/volumes/shop_rows/_data' });
+  expect(volumesIn(fake.cib).map(({ id }) => id)).toEqual(['shop_rows']);
+});
+
+it.each([
+  ['/var/lib/docker', '/var/lib/docker', 'is in /var/lib/docker/volumes/NAME/_data'],
+  ['/var/lib/docker/volumes', '/var/lib/docker', 'is in /var/lib/docker/volumes/NAME/_data'],
+  ['/var/lib/docker/volumes/db', '/var/lib/docker', 'is in /var/lib/docker/volumes/db/_data'],
+  ['/var/lib/docker/volumes/db/_data/base', '/var/lib/docker', 'is in /var/lib/docker/volumes/db/_data'],
+  ['/var/lib/docker/volumes/db/_data', '/srv/docker', 'keeps its volumes in /srv/docker'],
+  [`/var/lib/docker/volumes/${'3f'.repeat(32)}/_data`, '/var/lib/docker', 'anonymous volume'],
+])("refuses %s, which the peer's Docker in %s could not use", async (directory, peerRoot, text) => {
+  const { add } = await setUp();
+  withDocker('node1', '/var/lib/docker');
+  withDocker('node2', peerRoot);
+  expect(await add({ directory })).toMatchObject({ problem: { fields: { reason: expect.stringContaining(text) } } });
+  expect(world.calls).toEqual([]);
+});
