@@ -717,6 +717,14 @@ export const suites: readonly Suite[] = [
     load: 'alone',
   },
   {
+    name: 'compose-volume',
+    purpose: "A Compose project's databases on volumes lose no write in ten moves and power cuts, and never run twice",
+    tier: 'release',
+    program: program('system/tasks/compose-volume.ts'),
+    needs: ['hosts', 'kernels'],
+    load: 'alone',
+  },
+  {
     name: 'task-volume-life',
     purpose: 'The recipes for MariaDB and NFS on a volume, and the commands that grow, repair and remove one',
     tier: 'release',

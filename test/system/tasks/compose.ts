@@ -8,9 +8,18 @@ import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
 import { pairbeat, statusOn, systemctl, until } from '../units/pair.ts';
-import { addStrip, basePackages, initPair, isProtected, isServed, printState, serviceAddress } from './pair.ts';
+import {
+  addStrip,
+  basePackages,
+  dockerPackages,
+  initPair,
+  isProtected,
+  isServed,
+  printState,
+  serviceAddress,
+} from './pair.ts';
 
-const packages = [...basePackages, 'docker.io', 'docker-cli', 'docker-compose', 'iptables', 'busybox-static'];
+const packages = [...basePackages, ...dockerPackages, 'busybox-static'];
 const file = '/srv/wiki/compose.yaml';
 const url = `http://${serviceAddress}:8080/`;
 

@@ -6,6 +6,7 @@ import type { Site } from '../hosts/site.ts';
 import { pairbeat, statusOn, systemctl, until } from '../units/pair.ts';
 
 export const basePackages = ['nginx-light', 'openssh-server', 'openssh-client', 'curl', 'nftables'];
+export const dockerPackages = ['docker.io', 'docker-cli', 'docker-compose', 'iptables'];
 export const serviceAddress = '192.168.122.120';
 
 export const activeHost = (site: Site): Host => site.hosts.find((host) => host.hasAddress(serviceAddress))!;
@@ -19,15 +20,15 @@ export const isServed = (url = `http://${serviceAddress}/`): Promise<unknown> =>
 export const isProtected = (host: AnyHost): Promise<unknown> =>
   until('the pair is PROTECTED', async () => /\bPROTECTED\b/.test(await statusOn(host)));
 
-/** ssh is stopped afterwards, because the tasks must not need it. */
-export async function initPair(site: AnySite, ...options: string[]): Promise<void> {
+/** ssh is stopped afterwards, because the tasks must not need it. Returns what the command has printed. */
+export async function initPair(site: AnySite, ...options: string[]): Promise<string> {
   const [node1, node2] = site.hosts;
   await node1.must(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', '/root/.ssh/id_ed25519']);
   await node1.write('/root/.ssh/known_hosts', `* ${await node2.read('/etc/ssh/ssh_host_ed25519_key.pub')}`);
   await node2.write('/root/.ssh/authorized_keys', await node1.read('/root/.ssh/id_ed25519.pub'));
   await systemctl(node2, 'start', 'ssh');
   await site.install();
-  await pairbeat(
+  const printed = await pairbeat(
     node1,
     'init',
     'node2',
@@ -42,6 +43,7 @@ export async function initPair(site: AnySite, ...options: string[]): Promise<voi
     ...options,
   );
   await systemctl(node2, 'stop', 'ssh');
+  return printed;
 }
 
 export async function addStrip({ hosts: [node1] }: AnySite): Promise<void> {

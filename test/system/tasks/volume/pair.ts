@@ -41,7 +41,7 @@ export async function hasLost(host: KernelHost, peer: KernelHost): Promise<boole
 export const reports = async (host: KernelHost, state: string): Promise<boolean> =>
   (await host.status())?.cluster?.resources.some(({ replication }) => replication?.state === state) === true;
 
-const missing = (writes: readonly Write[], stored: string, lineOf: (number: number) => string): number => {
+export const missing = (writes: readonly Write[], stored: string, lineOf: (number: number) => string): number => {
   const lines = new Set(stored.split('\n'));
   return writes.filter(({ number }) => !lines.has(lineOf(number))).length;
 };

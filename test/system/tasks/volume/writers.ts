@@ -10,12 +10,15 @@ export interface Write {
   readonly acknowledgedAtMs: number;
 }
 
+/** Returns whether the server has acknowledged the write. */
+export type Send = (number: number) => Promise<boolean>;
+
 const pauseMs: number = 200;
 const connectTimeoutMs: number = 500;
 /** A client never gives up a write while its server lives, because a late acknowledgement is the most likely to be wrong. */
 const keepAlive = { noDelay: true, keepAlive: true, keepAliveInitialDelay: 1000 } as const;
 
-function open(port: number): ReturnType<typeof connect> {
+export function open(port: number): ReturnType<typeof connect> {
   const socket = connect({ host: serviceAddress, port, timeout: connectTimeoutMs, ...keepAlive });
   return socket
     .on('connect', () => socket.setTimeout(0))
@@ -59,12 +62,12 @@ export class Writers {
   #lastNumber: number = 0;
   #isStopped: boolean = false;
 
-  writeFiles(): void {
-    void this.#write(putFile, this.files);
+  writeFiles(write: Send = putFile): void {
+    void this.#write(write, this.files);
   }
 
-  writeRows(): void {
-    void this.#write(insertRow, this.rows);
+  writeRows(write: Send = insertRow): void {
+    void this.#write(write, this.rows);
   }
 
   stop(): void {
@@ -72,7 +75,7 @@ export class Writers {
   }
 
   /** Starts a write at each interval, so that one which hangs does not hide the return of the service. */
-  async #write(write: (number: number) => Promise<boolean>, acknowledged: Write[]): Promise<void> {
+  async #write(write: Send, acknowledged: Write[]): Promise<void> {
     const mostAtOnce = 20;
     let pending = 0;
     for (; !this.#isStopped; await sleep(pauseMs)) {
