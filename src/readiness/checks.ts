@@ -4,6 +4,7 @@ import { containersCheck, imagesCheck } from './containers/check.ts';
 import { untiedMountsCheck } from './data/used-mounts.ts';
 import { agentsCheck } from './host/agents-check.ts';
 import { bootCheck } from './host/boot-check.ts';
+import { cronCheck } from './host/cron-check.ts';
 import { filesCheck } from './host/files-check.ts';
 import { pathsCheck } from './host/paths-check.ts';
 import { taskCheck } from './host/task-check.ts';
@@ -22,6 +23,7 @@ export const checks: readonly Check[] = [
   agentsCheck(),
   unitsCheck,
   acceptable(timersCheck),
+  cronCheck(),
   serversCheck,
   containersCheck(),
   acceptable(imagesCheck()),

@@ -60,7 +60,7 @@ interface ServicePlan extends Addition, Pick<ServiceRequest, 'unit' | 'url'> {
 const watchMs = 3000;
 
 const timerText =
-  'If the timer has Persistent=true, a finished run is not repeated on the other host, and a missed one is made up. A run that a crash or a move interrupts may be repeated, so the job must tolerate that.';
+  'If the timer has Persistent=true, a finished run is not repeated on the other host, and a missed one is made up. A run that a crash or a move interrupts may be repeated, so the job must tolerate that. The jobs of cron still run on both hosts; see "pairbeat help cron".';
 
 async function survey(
   pair: RunningPair,
