@@ -32,7 +32,9 @@ export const staysMounted = (path: string, fstab: string): boolean =>
 export function localDisks(host: SandboxHost, acceptance?: Acceptance): LocalDisks {
   const accepted = ignoredAfter(acceptance, readRecord(host.directories.stateDir).ignored);
   const { shown, hidden } = mountsFor(host);
-  const elsewhere = [...hidden, ...orElse([], () => pathsOf(readSets(host.directories)))];
+  // A pooler runs as the user of a replicated database.
+  const databases = (host.resources ?? []).flatMap(({ parameters }) => parameters['pgdata'] ?? []);
+  const elsewhere = [...hidden, ...databases, ...orElse([], () => pathsOf(readSets(host.directories)))];
   const disks = shown.filter(({ type, isWritable }) => isWritable && !/^(tmpfs|ramfs)$/.test(type));
   const fstab = textOf('/etc/fstab');
   return {

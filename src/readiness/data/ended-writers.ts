@@ -8,23 +8,25 @@ export interface ObservedUnit {
   readonly rootPid?: string;
 }
 
-/** The kernel adds a child's page faults to this counter when its parent has waited for it. */
-const childFaultsOf = (pid: string): string | undefined =>
-  textAt(`/proc/${pid}/stat`).split(') ').at(-1)?.split(' ')[8];
+/** The kernel adds a child's page faults and written bytes to these counters when its parent has waited for it. */
+const countersOf = (pid: string): (string | undefined)[] => [
+  textAt(`/proc/${pid}/stat`).split(') ').at(-1)?.split(' ')[8],
+  /^write_bytes: (\d+)/m.exec(textAt(`/proc/${pid}/io`))?.[1],
+];
 
 const hasProcess = (uid: number): boolean =>
   namesIn('/proc').some((pid) => /^\d/.test(pid) && entryAt(`/proc/${pid}`)?.uid === uid);
 
 export class EndedWriters {
-  #faults = new Map<string, string | undefined>();
+  #counters = new Map<string, (string | undefined)[]>();
   #withEndedChild: readonly string[] = [];
 
-  /** Notes the units in which a child has ended since the last call. */
+  /** Notes the units in which a child has ended since the last call. A child that answers our request writes nothing. */
   sample(units: readonly ObservedUnit[]): void {
-    const before = this.#faults;
-    this.#faults = new Map(units.flatMap(({ rootPid }) => (rootPid ? [[rootPid, childFaultsOf(rootPid)]] : [])));
+    const before = this.#counters;
+    this.#counters = new Map(units.flatMap(({ rootPid }) => (rootPid ? [[rootPid, countersOf(rootPid)]] : [])));
     this.#withEndedChild = units.flatMap(({ name, rootPid = '' }) =>
-      before.has(rootPid) && before.get(rootPid) !== this.#faults.get(rootPid) ? name : [],
+      before.get(rootPid)?.every((count, at) => count !== this.#counters.get(rootPid)?.[at]) ? name : [],
     );
   }
 

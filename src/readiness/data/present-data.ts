@@ -72,11 +72,19 @@ function dataIn(top: string, isLocal: IsLocal, isOwner: (uid: number) => boolean
   return [];
 }
 
+/** A server that keeps its data in memory may first save it at its stop. Its package has made the folder for that. */
+function awaitedIn(folder: string, isLocal: IsLocal): WrittenFile[] {
+  const isEmpty = (): boolean => orElse(false, () => firstEntries(folder, 1).length === 0);
+  const entry = isLocal(folder) ? entryAt(folder) : undefined;
+  return entry?.isDirectory() && entry.uid !== 0 && isEmpty() ? [{ folder, file: folder }] : [];
+}
+
 export function presentData(properties: UnitProperties, isLocal: IsLocal): WrittenFile[] {
   const name = propertyOf(properties, 'Id').replace(/(@.*)?\.\w+$/, '');
   // A package keeps files of root there too.
   const conventional = [`/var/lib/${name}`, `/var/spool/${name}`].flatMap((top) => dataIn(top, isLocal, Boolean));
   const declared = stateFoldersOf(properties).flatMap((top) => dataIn(top, isLocal, () => true));
+  const awaited = properties.get('StateDirectory')?.join() ? [] : awaitedIn(`/var/lib/${name}`, isLocal);
   const open = processesOf(properties).flatMap((pid) => filesOpenForWriting(pid, isLocal));
-  return [...declared, ...conventional, ...[...new Set(open)].map(withFolder)];
+  return [...declared, ...conventional, ...awaited, ...[...new Set(open)].map(withFolder)];
 }

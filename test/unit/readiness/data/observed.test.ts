@@ -7,6 +7,8 @@ import type { CheckContext } from '../../../../src/readiness/check.ts';
 import { dataCheck } from '../../../../src/readiness/data/check.ts';
 import { staysMounted } from '../../../../src/readiness/data/choices.ts';
 import { type ClosedFile, ClosedFiles } from '../../../../src/readiness/data/closed-files.ts';
+import { presentData } from '../../../../src/readiness/data/present-data.ts';
+import { parseProperties } from '../../../../src/readiness/unit-properties.ts';
 import { mountNamespace, otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
@@ -23,6 +25,16 @@ vi.mock('../../../../src/readiness/data/data-files.ts', async (original) => {
 vi.mock('../../../../src/readiness/sandbox/sandbox.ts', () => ({
   mountsFor: () => ({ shown: [{ path: '/', type: 'ext4', isWritable: true }], hidden: [] }),
 }));
+
+// The kernel counts no written bytes in /dev/shm.
+const disk = vi.hoisted(() => ({ bytes: 0 }));
+vi.mock('../../../../src/io/health/kernel-files.ts', async (original) => {
+  const real = await original<{ textAt: (path: string) => string }>();
+  return {
+    ...real,
+    textAt: (path: string) => (path.endsWith('/io') ? `write_bytes: ${disk.bytes}` : real.textAt(path)),
+  };
+});
 
 const mounts = vi.hoisted((): string[] => []);
 vi.mock('../../../../src/readiness/containers/check.ts', () => ({ writableMountsOf: async () => mounts.splice(0) }));
@@ -83,6 +95,20 @@ describe('the check of the data', () => {
     expect(await check([upload('shop.service')], {}, { scope: 'present', names: [] })).toContain('warning');
   });
 
+  it("ignores the files of the cluster's database", async () => {
+    const resources = [{ parameters: { pgdata: `${folder}/uploads` } }] as never;
+    expect(await check([upload('shop.service')], { resources })).toBe('');
+  });
+
+  it("names a service's empty folder in /var/lib, where it may save at its stop", () => {
+    const properties = parseProperties(`Id=../..${folder}/broker.service`);
+    fs.mkdirSync(`${folder}/broker`);
+    if (process.getuid!() === 0) fs.chownSync(`${folder}/broker`, 4711, 4711);
+    expect(presentData(properties, () => true)).toMatchObject([{ folder: `/var/lib/../..${folder}/broker` }]);
+    fs.mkdirSync(`${folder}/broker/dev`);
+    expect(presentData(properties, () => true)).toEqual([]);
+  });
+
   it("ignores another unit's file, and that of an ended process of another user", async () => {
     expect(await check([upload('backup.service'), upload(undefined)])).toBe('');
   });
@@ -137,17 +163,22 @@ describe('the observer of closed files', () => {
     expect(taken()).toEqual(['/upload false']);
   });
 
-  it("gives an ended user's file to the unit whose child has just ended, unless that user has a process", () => {
+  it("gives an ended user's file to the unit whose child has just written and ended, unless that user has a process", () => {
     observer.observe([{ name: unit, rootPid: `${process.pid}` }], ['/dev/shm']);
     vi.advanceTimersByTime(500);
     fs.chmodSync(folder, 0o777);
     const upload = () => spawnSync('cp', ['/proc/version', `${folder}/upload`], { uid: 47110, cwd: '/' });
     upload();
+    expect(taken()).toEqual(['/upload false']);
+    fs.rmSync(`${folder}/upload`);
+    upload();
+    disk.bytes += 4096;
     expect(taken()).toEqual(['/upload true']);
     fs.rmSync(`${folder}/upload`);
     const login = spawn('sleep', ['600'], { uid: 47110, cwd: '/' });
     onTestFinished(() => void login.kill());
     upload();
+    disk.bytes += 4096;
     expect(taken()).toEqual(['/upload false']);
   });
 
