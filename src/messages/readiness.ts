@@ -12,7 +12,7 @@ export const readinessMessages = {
   },
   'readiness-data': {
     what: '[{resource} on ]{nodes}: {text}.',
-    advice: 'Run one of these commands on {nodes}.',
+    advice: 'Choose once, on the host that runs the service.',
   },
   'readiness-difference': {
     what: 'The hosts differ for {resource}: {text}.',

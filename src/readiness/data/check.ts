@@ -13,6 +13,7 @@ import { type DataFolder, isDataJudged, judgeData, readDataFolders, writeDataFol
 
 const foldersMax = 64;
 const judged = 'judged';
+const needsCrm = ' The "add" commands need crm mode, to which "pairbeat import haresources" leads.';
 
 const nameOf = ({ properties, unit }: Service): string => propertyOf(properties, 'Id') || unit;
 
@@ -76,8 +77,8 @@ export const dataCheck = (
     const folders = await update(context, observer?.take() ?? [], isLocal);
     const hint = isJudged ? '' : ' After "pairbeat readiness --judge-data", this makes the status DEGRADED.';
     const findings = folders.flatMap(({ unit, folder }): ReadinessFinding[] => {
-      const resource = services.find((service) => nameOf(service) === unit)?.id;
-      const text = choicesText(unit, folder) + hint;
+      const { id: resource, kind } = services.find((service) => nameOf(service) === unit) ?? {};
+      const text = choicesText(unit, folder) + (kind === 'call' ? '' : needsCrm) + hint;
       return resource === undefined ? [] : [{ resource, level: isJudged ? 'warning' : 'note', text, folder }];
     });
     return {

@@ -14,6 +14,8 @@ const countersOf = (pid: string): (string | undefined)[] => [
   /^write_bytes: (\d+)/m.exec(textAt(`/proc/${pid}/io`))?.[1],
 ];
 
+const isLoginUser = (uid: number): boolean => uid >= 1000 && uid < 60_000;
+
 const hasProcess = (uid: number): boolean =>
   namesIn('/proc').some((pid) => /^\d/.test(pid) && entryAt(`/proc/${pid}`)?.uid === uid);
 
@@ -30,9 +32,9 @@ export class EndedWriters {
     );
   }
 
-  /** Root, and a user who is logged in or runs a job, end processes at any time. */
+  /** A system user has a service of its own. A user who is logged in, or runs a job, ends processes at any time. */
   unitOf(ownerUid: number): string | undefined {
-    return this.#withEndedChild.length === 1 && ownerUid !== 0 && !hasProcess(ownerUid)
+    return this.#withEndedChild.length === 1 && isLoginUser(ownerUid) && !hasProcess(ownerUid)
       ? this.#withEndedChild[0]
       : undefined;
   }

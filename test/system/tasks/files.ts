@@ -193,6 +193,12 @@ const trouble = (site: Site): Story => ({
     assert.equal(passive.read(siteFile), siteWith(active.name));
     assert.equal(JSON.parse(await pairbeat(active, 'files', 'revert', '--json', '--yes')).outcome, 'unchanged');
   },
+  async 'a planned move takes the latest change along'() {
+    const [active] = rolesOf(site);
+    active.write(siteFile, siteWith('latest'));
+    await shown(active, 'move');
+    assert.equal(await answer(), 'latest');
+  },
   async 'remove files leaves the files and nothing else'() {
     await shown(rolesOf(site)[0], 'remove', 'files', '--yes');
     for (const host of site.hosts) {

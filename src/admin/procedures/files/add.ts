@@ -1,10 +1,13 @@
 /** `pairbeat add files`: keeps paths equal on both hosts from now on. */
+
 import { dirname, resolve } from 'node:path';
+import { publicText } from '../../../core/base/public-text.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { filesIn, isWithin, keptLimits } from '../../../core/kept-files/entries.ts';
 import { refusalOf } from '../../../core/kept-files/refusals.ts';
 import { type PathSet, pathsOf } from '../../../io/kept-files/records.ts';
 import { shownName } from '../../../io/kept-files/walk.ts';
+import { readDataFolders } from '../../../readiness/data/record.ts';
 import { unitsOf } from '../../everyday/units.ts';
 import { readModel } from '../rolling/ready.ts';
 import type { Both, RunningPair } from '../runner/running-pair.ts';
@@ -117,6 +120,11 @@ export const addFiles: Task<AddRequest, Plan> = {
     const found = { tests: all('tests'), reloaded: all('reloaded'), unreloadable: all('unreloadable') };
     for (const writer of trusted)
       lines.push(`You accept that ${writer} can become root on both hosts, by writing a file that root loads.`);
+    for (const { unit, folder } of readDataFolders(pair.directories.stateDir))
+      if (paths.some((path) => isWithin(path, folder) || isWithin(folder, path)))
+        lines.push(
+          `${unit} itself writes to ${publicText(folder, 200)}. A failover can lose its writes of the last minute, and even a planned move loses what it saves at its stop. Only "pairbeat add volume" loses nothing.`,
+        );
     if (set.checksOnHost) lines.push('The test of --check runs outside the sandbox, so it can change the host.');
     return success({ plan: { before, after, paths: set.paths, choices, lines, ...found } });
   },

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { uptime } from 'node:os';
 import { join } from 'node:path';
+import { ask } from '../../../client/connection.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { type Lineage, nextLineage } from '../../../core/kept-files/direction.ts';
 import {
@@ -13,6 +14,7 @@ import {
   volatileFolder,
 } from '../../../io/kept-files/records.ts';
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import type { Directories } from '../../../protocol/directories.ts';
 import { checkReadiness } from '../../readiness.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -222,6 +224,15 @@ export const syncSteps: StepTable<{
       ),
   }),
 };
+
+/** Without its peer, a host has nothing to copy. */
+export async function syncAll(directories: Directories): Promise<Result<Problem[]>> {
+  const status = await ask(directories.runDir, 'status', {});
+  if (!status.ok || status.value.resourceManager !== 'crm') return success([]);
+  return withPair({ ...directories, node: status.value.node }, async (pair) =>
+    (await checkOnline(pair)).ok ? syncNow(pair, [], []) : success([]),
+  );
+}
 
 /** Fails with the first problem that concerns one of `paths`, and returns the other problems. */
 export async function syncNow(

@@ -9,6 +9,7 @@ import { fail, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+import { copyBeforeMove } from './copy-before-move.ts';
 
 export interface EverydayOptions extends CommonOptions {
   readonly timeout: number;
@@ -44,6 +45,7 @@ export async function runEveryday(
     ...(['move', 'standby'].includes(name) && { readiness: options.force ? 'ignored' : 'checked' }),
     note: (text: string): void => void notes.push(text),
   };
+  if (context.readiness === 'checked') notes.push(...(await copyBeforeMove(directoriesOf(session, options))));
   const answer = await withPair(context, operate);
   if (!answer.ok) return session.finish(fail(invocation, answer.problem));
   const { headline, changed, cluster } = answer.value;

@@ -95,6 +95,14 @@ describe('the check of the data', () => {
     expect(await check([upload('shop.service')], {}, { scope: 'present', names: [] })).toContain('warning');
   });
 
+  it.each([
+    ['call', false],
+    ['script', true],
+  ] as const)('says for a resource of the kind %s that its commands need crm mode: %s', async (kind, says) => {
+    const text = await check([upload('shop.service')], { services: [{ ...serviceOf(), kind }] });
+    expect([text.includes('keeps data'), text.includes('need crm mode')]).toEqual([true, says]);
+  });
+
   it("ignores the files of the cluster's database", async () => {
     const resources = [{ parameters: { pgdata: `${folder}/uploads` } }] as never;
     expect(await check([upload('shop.service')], { resources })).toBe('');
@@ -167,7 +175,11 @@ describe('the observer of closed files', () => {
     observer.observe([{ name: unit, rootPid: `${process.pid}` }], ['/dev/shm']);
     vi.advanceTimersByTime(500);
     fs.chmodSync(folder, 0o777);
-    const upload = () => spawnSync('cp', ['/proc/version', `${folder}/upload`], { uid: 47110, cwd: '/' });
+    const upload = (uid = 47110) => spawnSync('cp', ['/proc/version', `${folder}/upload`], { uid, cwd: '/' });
+    upload(987);
+    disk.bytes += 4096;
+    expect(taken()).toEqual(['/upload false']);
+    fs.rmSync(`${folder}/upload`);
     upload();
     expect(taken()).toEqual(['/upload false']);
     fs.rmSync(`${folder}/upload`);

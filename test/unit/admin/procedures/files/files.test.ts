@@ -21,6 +21,7 @@ import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
 import { readSets, readTroubles, troubleFile } from '../../../../../src/io/kept-files/records.ts';
 import { TreeWriter } from '../../../../../src/io/kept-files/write-tree.ts';
 import type { CheckContext, CheckResult } from '../../../../../src/readiness/check.ts';
+import { writeDataFolders } from '../../../../../src/readiness/data/record.ts';
 import { filesCheck, keptFileTest } from '../../../../../src/readiness/host/files-check.ts';
 import * as sandbox from '../../../../../src/readiness/sandbox/sandbox.ts';
 import { rootOverlay } from '../../../../support/abilities.ts';
@@ -70,6 +71,13 @@ describe('add files', () => {
     );
     expect(hosts.read('node2')).toEqual(before);
     expect(fs.readdirSync(hosts.context('node2').stateDir)).toEqual([]);
+  });
+
+  it('says what a failover loses if a service itself writes to the path', async () => {
+    const folder = `${hosts.site}/conf`;
+    writeDataFolders(hosts.pair.directories.stateDir, [{ unit: 'dnsmasq.service', folder, file: `${folder}/main` }]);
+    await hosts.runs.run(addFiles, hosts.request(), { isDryRun: true });
+    expect(hosts.runs.lines.join()).toContain(`dnsmasq.service itself writes to ${folder}.`);
   });
 
   it('needs --from on a passive host whose files differ', async () => {
