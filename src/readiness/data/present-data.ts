@@ -1,5 +1,5 @@
 /** Finds the data of a unit that is visible at one moment: the files that it has open for writing, and those in its own folders. */
-import { type Dirent, lstatSync, opendirSync, readlinkSync } from 'node:fs';
+import { type Dirent, lstatSync, opendirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse, textAt } from '../../io/health/kernel-files.ts';
 import { propertyOf, type UnitProperties } from '../unit-properties.ts';
@@ -51,6 +51,12 @@ function filesOpenForWriting(pid: string, isLocal: IsLocal): string[] {
   );
 }
 
+/** A mapping outlasts its descriptor, and fanotify reports none of its writes. */
+const mappedFiles = (pid: string, isLocal: IsLocal): string[] =>
+  [...orElse('', () => readFileSync(`/proc/${pid}/maps`, 'utf8')).matchAll(/^\S+ .w.s [^/\n]*(\/.*)/gm)]
+    .map(([, path = '']) => path)
+    .filter((path) => isData(path) && isLocal(path) && entryAt(path)?.isFile());
+
 /** With `DynamicUser=`, the folder in /var/lib is a link. */
 export const stateFoldersOf = (properties: UnitProperties): string[] =>
   listOf(properties, 'StateDirectory').map(
@@ -85,6 +91,9 @@ export function presentData(properties: UnitProperties, isLocal: IsLocal): Writt
   const conventional = [`/var/lib/${name}`, `/var/spool/${name}`].flatMap((top) => dataIn(top, isLocal, Boolean));
   const declared = stateFoldersOf(properties).flatMap((top) => dataIn(top, isLocal, () => true));
   const awaited = properties.get('StateDirectory')?.join() ? [] : awaitedIn(`/var/lib/${name}`, isLocal);
-  const open = processesOf(properties).flatMap((pid) => filesOpenForWriting(pid, isLocal));
+  const open = processesOf(properties).flatMap((pid) => [
+    ...filesOpenForWriting(pid, isLocal),
+    ...mappedFiles(pid, isLocal),
+  ]);
   return [...declared, ...conventional, ...awaited, ...[...new Set(open)].map(withFolder)];
 }

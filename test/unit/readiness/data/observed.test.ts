@@ -8,6 +8,7 @@ import { dataCheck } from '../../../../src/readiness/data/check.ts';
 import { staysMounted } from '../../../../src/readiness/data/choices.ts';
 import { type ClosedFile, ClosedFiles } from '../../../../src/readiness/data/closed-files.ts';
 import { presentData } from '../../../../src/readiness/data/present-data.ts';
+import { call } from '../../../../src/readiness/sandbox/calls.ts';
 import { parseProperties } from '../../../../src/readiness/unit-properties.ts';
 import { mountNamespace, otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
@@ -73,6 +74,16 @@ describe('the check of the data', () => {
       `warning: shop.service keeps data in ${folder}/db,`,
     ]);
     for (const descriptor of open) fs.closeSync(descriptor);
+  });
+
+  it('names a file that is written through a mapping, after its descriptor was closed', async () => {
+    const descriptor = fs.openSync(put(`${folder}/db/counters`, 'x'), 'r+');
+    const [readAndWrite, shared] = [3, 1];
+    const address = call('long mmap(long, size_t, int, int, int, long)', 0, 1, readAndWrite, shared, descriptor, 0);
+    fs.closeSync(descriptor);
+    const text = await check([]);
+    call('int munmap(long, size_t)', address, 1);
+    expect(text).toContain(`keeps data in ${folder}/db,`);
   });
 
   it('names the folders that a container may write, unless a volume has them', async () => {
