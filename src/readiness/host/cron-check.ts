@@ -1,9 +1,9 @@
 /** Names the administrator's own cron jobs, which the cluster does not manage. */
+import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicText } from '../../core/base/public-text.ts';
-import { namesIn } from '../../io/health/kernel-files.ts';
+import { namesIn, orElse } from '../../io/health/kernel-files.ts';
 import type { Check } from '../check.ts';
-import { entryAt } from '../data/data-files.ts';
 import { textOf } from '../units/unit-files.ts';
 
 const cronFolders = ['/etc/cron.d', '/var/spool/cron/crontabs', '/var/spool/cron'];
@@ -13,7 +13,7 @@ const installedAfterMs = 60_000;
 const unguardedJob = /^[ \t]*[\d*@](?!.*\bis-active\b)/m;
 
 function hasOwnJob(path: string): boolean {
-  const entry = entryAt(path);
+  const entry = orElse(undefined, () => lstatSync(path));
   return (
     entry?.isFile() === true && entry.ctimeMs - entry.mtimeMs < installedAfterMs && unguardedJob.test(textOf(path))
   );

@@ -4,12 +4,12 @@ import type { CommandContext, Pair } from '../../../admin/everyday/mode.ts';
 import { withPair } from '../../../admin/everyday/open-pair.ts';
 import type { Outcome } from '../../../admin/everyday/operations.ts';
 import { isManaged, unitsOf } from '../../../admin/everyday/units.ts';
+import { copyBeforeMove } from '../../../admin/procedures/files/before-move.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
-import { copyBeforeMove } from './copy-before-move.ts';
 
 export interface EverydayOptions extends CommonOptions {
   readonly timeout: number;

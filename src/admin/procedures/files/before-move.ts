@@ -7,6 +7,6 @@ import type { Directories } from '../../../protocol/directories.ts';
 /** Returns warnings. Files that cannot be copied must not keep a service on its host. */
 export async function copyBeforeMove(directories: Directories): Promise<string[]> {
   if (process.getuid?.() !== 0 || orElse([], () => readSets(directories)).length === 0) return [];
-  const copied = await (await import('../../../admin/procedures/files/sync.ts')).syncAll(directories);
+  const copied = await (await import('./sync.ts')).syncAll(directories);
   return (copied.ok ? copied.value : [copied.problem]).map((problem) => `Warning: ${describeWithAdvice(problem)}`);
 }
