@@ -1,4 +1,5 @@
 /** Names the folders in which a unit has written data that would not follow it to the peer. */
+import { setTimeout as delay } from 'node:timers/promises';
 import { isWithin } from '../../core/kept-files/entries.ts';
 import type { Acceptance, ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
@@ -8,10 +9,12 @@ import { choicesText, localDisks, namedFoldersMax, outermost } from './choices.t
 import type { ClosedFile, ClosedFiles } from './closed-files.ts';
 import { entryAt, type IsLocal, mountedData, withFolder } from './data-files.ts';
 import type { ObservedUnit } from './ended-writers.ts';
-import { presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
+import { hasData, presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
 import { type DataFolder, isDataJudged, judgeData, readDataFolders, writeDataFolders } from './record.ts';
 
 const foldersMax = 64;
+/** A proxy writes an answer to a file, and then moves that into its cache. */
+const temporaryMs = 2000;
 const judged = 'judged';
 const needsCrm = ' The "add" commands need crm mode, to which "pairbeat import haresources" leads.';
 
@@ -35,8 +38,11 @@ async function foldersOf(service: Service, closed: readonly ClosedFile[], isLoca
   const mounted = (isActive ? await writableMountsOf(service) : [])
     .flatMap((source) => (isLocal(source) ? mountedData(source) : []))
     .filter(({ file }) => isLocal(file));
-  const found = [...(isActive ? presentData(properties, isLocal) : []), ...mounted, ...written];
-  return found.map((one) => ({ ...one, unit: nameOf(service) }));
+  const present = (isActive ? presentData(properties, isLocal) : []).map((one) => ({
+    ...one,
+    isTentative: true as const,
+  }));
+  return [...present, ...mounted, ...written].map((one) => ({ ...one, unit: nameOf(service) }));
 }
 
 /** A folder stays known while it exists, because a service may write only once a day. */
@@ -46,11 +52,18 @@ async function update(
   isLocal: IsLocal,
 ): Promise<DataFolder[]> {
   const stored = readDataFolders(directories.stateDir);
-  const known = stored.filter(({ file, folder }) => isLocal(file) && entryAt(folder) !== undefined);
-  const found = (await Promise.all(services.map((service) => foldersOf(service, closed, isLocal)))).flat();
+  const holds = ({ file, folder, isTentative }: DataFolder): boolean =>
+    isTentative ? entryAt(file) !== undefined || hasData(folder, isLocal) : entryAt(folder) !== undefined;
+  const known = stored.filter((one) => isLocal(one.file) && holds(one));
+  const seen = (await Promise.all(services.map((service) => foldersOf(service, closed, isLocal)))).flat();
+  const isNew = ({ folder, isTentative }: DataFolder): boolean =>
+    isTentative === true && !known.some((one) => isWithin(one.folder, folder));
+  if (seen.some(isNew)) await delay(temporaryMs);
+  const found = seen.filter((one) => !isNew(one) || entryAt(one.file) !== undefined);
+  const all = [...known, ...found].sort((one, other) => Number(one.isTentative ?? 0) - Number(other.isTentative ?? 0));
   // A unit that is stopped on purpose is not listed, but keeps its folders.
-  const folders = [...new Set([...known, ...found].map(({ unit }) => unit))]
-    .flatMap((name) => outermost([...known, ...found].filter(({ unit }) => unit === name)))
+  const folders = [...new Set(all.map(({ unit }) => unit))]
+    .flatMap((name) => outermost(all.filter(({ unit }) => unit === name)))
     .slice(-foldersMax);
   try {
     if (JSON.stringify(folders) !== JSON.stringify(stored)) writeDataFolders(directories.stateDir, folders);

@@ -78,6 +78,8 @@ function dataIn(top: string, isLocal: IsLocal, isOwner: (uid: number) => boolean
   return [];
 }
 
+export const hasData = (folder: string, isLocal: IsLocal): boolean => dataIn(folder, isLocal, Boolean).length > 0;
+
 /** A server that keeps its data in memory may first save it at its stop. Its package has made the folder for that. */
 function awaitedIn(folder: string, isLocal: IsLocal): WrittenFile[] {
   const isEmpty = (): boolean => orElse(false, () => firstEntries(folder, 1).length === 0);

@@ -9,6 +9,8 @@ import type { WrittenFile } from './data-files.ts';
 /** `file` is the one by which the folder was found. */
 export interface DataFolder extends WrittenFile {
   readonly unit: string;
+  /** The file was only seen at one moment, so it may be a temporary one that is still being written. */
+  readonly isTentative?: true;
 }
 
 const text = { type: 'string' } as const;

@@ -37,6 +37,9 @@ vi.mock('../../../../src/io/health/kernel-files.ts', async (original) => {
   };
 });
 
+const pause = vi.hoisted(() => ({ meanwhile() {} }));
+vi.mock('node:timers/promises', () => ({ setTimeout: async () => pause.meanwhile() }));
+
 const mounts = vi.hoisted((): string[] => []);
 vi.mock('../../../../src/readiness/containers/check.ts', () => ({ writableMountsOf: async () => mounts.splice(0) }));
 
@@ -84,6 +87,29 @@ describe('the check of the data', () => {
     const text = await check([]);
     call('int munmap(long, size_t)', address, 1);
     expect(text).toContain(`keeps data in ${folder}/db,`);
+  });
+
+  it('names no file that a proxy moves into its cache soon, and withdraws the finding after a slow answer', async () => {
+    const answer = `${folder}/proxy/0001`;
+    const [quick, slow] = [fs.openSync(put(answer, ''), 'w'), () => fs.openSync(put(answer, ''), 'w')];
+    const cache = () => fs.renameSync(answer, put(`${folder}/cache/page`, ''));
+    vi.spyOn(pause, 'meanwhile').mockImplementationOnce(cache);
+    expect(await check([])).toBe('');
+    const descriptors = [quick, slow()];
+    expect(await check([])).toContain(`${folder}/proxy`);
+    cache();
+    expect(await check([])).toBe('');
+    for (const descriptor of descriptors) fs.closeSync(descriptor);
+  });
+
+  it('keeps the finding for a queue that is empty again', async () => {
+    const mail = upload('shop.service');
+    const descriptor = fs.openSync(mail.path, 'a');
+    await check([]);
+    fs.closeSync(descriptor);
+    await check([mail]);
+    fs.rmSync(mail.path);
+    expect(await check([])).toContain(`${folder}/uploads`);
   });
 
   it('names the folders that a container may write, unless a volume has them', async () => {
