@@ -10,6 +10,7 @@ import { configuration, passiveHost, shopUrl, task } from '../tasks/services/sho
 import { statusOn, systemctl, until } from '../units/pair.ts';
 import { fencing } from './features.ts';
 import { databaseOf, frozenTask, type Pair, type PairEvent } from './pair.ts';
+import { projectUnit } from './project.ts';
 
 const bootOf = (host: Host): Promise<string> => host.must(['cat', '/proc/sys/kernel/random/boot_id']);
 
@@ -103,6 +104,7 @@ export const replaceNode2: PairEvent = async ({ site }) => {
   await node2.must(['dpkg', '--purge', 'pairbeat-crm', 'pairbeat']);
   await wipe(node2);
   node2.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'));
+  node2.write(projectUnit, node1.read(projectUnit));
   await systemctl(node2, 'start', 'ssh');
   await frozenTask(node1, 'replace', 'node2');
   await systemctl(node2, 'stop', 'ssh');

@@ -17,6 +17,7 @@ import { isGuarded, passiveHost, shopUrl, stateOf, task } from '../tasks/service
 import { password, signInAtBoth } from '../tasks/web-client.ts';
 import { pairbeat, starts, until } from '../units/pair.ts';
 import { databaseOf, type Feature, frozenTask, type Pair, untilProtected } from './pair.ts';
+import { onlyWriter, projectFile, projectUnit } from './project.ts';
 
 const webhook: string = `http://${clientAddress}:8080/alerts`;
 const siteFile: string = '/etc/nginx/conf.d/edition.conf';
@@ -76,6 +77,17 @@ export const service: Feature = {
     assert.deepEqual(states.toSorted(), ['active enabled', 'inactive disabled']);
     assert.ok(!site.hosts.some((host) => isGuarded(host, 'shop')), 'The unit is still guarded.');
     await isServed(`http://${site.hosts[states.indexOf('active enabled')]!.address}:8080/`);
+  },
+};
+
+export const compose: Feature = {
+  add: ({ site }) => task(site.hosts[0], 'add', 'service', projectFile),
+  works: ({ site }) =>
+    until('the container runs on the active host', async () => (await onlyWriter(site)) === activeHost(site)),
+  async isRemoved({ site }) {
+    const inspect = ['docker', 'inspect', '--format', '{{.HostConfig.RestartPolicy.Name}}', 'wiki-writer-1'];
+    assert.equal(await (await onlyWriter(site)).must(inspect), 'unless-stopped\n');
+    await site.both((host) => host.must(['test', '!', '-e', projectUnit]));
   },
 };
 

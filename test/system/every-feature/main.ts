@@ -20,6 +20,7 @@ const story: Readonly<Record<string, Feature | PairEvent>> = {
   'add web': features.web,
   'add postgresql': features.postgresql,
   'the readiness check names a masked unit': events.maskUnit,
+  'add service with a Compose project': features.compose,
   'a power cut of the primary': events.cutPrimary,
   'a power cut of both hosts directly after a commit': events.cutBothAfterCommit,
   'patch --reboot': events.patchWithReboot,

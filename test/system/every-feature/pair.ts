@@ -10,11 +10,19 @@ import { schema } from '../postgresql/clients.ts';
 import { clusterOn, type Database } from '../postgresql/database.ts';
 import { createCluster, sql } from '../postgresql/pair.ts';
 import { giveFirmware, startMocks } from '../tasks/fencing/devices.ts';
-import { basePackages } from '../tasks/pair.ts';
+import { basePackages, dockerPackages } from '../tasks/pair.ts';
 import { resetHosts } from '../tasks/services/shop.ts';
 import { statusOn, until } from '../units/pair.ts';
+import { createContainer, installProject } from './project.ts';
 
-export const packages: readonly string[] = [...basePackages, 'postgresql', 'fence-agents-redfish', 'openssl'];
+export const packages: readonly string[] = [
+  ...basePackages,
+  'postgresql',
+  'fence-agents-redfish',
+  'openssl',
+  ...dockerPackages,
+  'busybox-static',
+];
 
 export interface Pair {
   readonly site: Site;
@@ -56,6 +64,7 @@ export async function installHosts({ site }: Pair): Promise<void> {
     host.write('/root/password', `${devicePassword}\n`, 0o600);
     await giveFirmware(host);
     await createCluster(host);
+    await installProject(host);
   });
   await sql(node1, schema);
   await resetHosts(site);
@@ -63,4 +72,5 @@ export async function installHosts({ site }: Pair): Promise<void> {
   await node2.powerOff();
   await node2.disk.saveSnapshot('installed');
   await boot(node2);
+  await site.both(createContainer);
 }
