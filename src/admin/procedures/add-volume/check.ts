@@ -14,7 +14,7 @@ import { checkPair } from '../postgresql/add.ts';
 import { followsPrimary } from '../postgresql/configured.ts';
 import { timeStamp } from '../replace/replica.ts';
 import { findPlace, takenIds } from '../resources/place.ts';
-import { checkManaged, readSituation, type Situation, stateOf, unitOf } from '../resources/situation.ts';
+import { checkManaged, findNamed, readSituation, type Situation, stateOf, unitOf } from '../resources/situation.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
 import type { TaskCheck } from '../runner/task.ts';
@@ -114,6 +114,18 @@ function checkSoftware(nodes: Both<string>, surveys: Both<HostSurvey>): Result<v
   return success(undefined);
 }
 
+/** A service beside a group follows its address. With a volume of its own, the two could go to different hosts. */
+function leaderOf(situation: Situation, name: string): string {
+  const { cib, cluster } = situation;
+  const id = findNamed(situation, name)?.id;
+  const primaries = cib.configuration.constraints.flatMap((one) =>
+    one.kind === 'colocation' && one.dependent === id && one.score === 'INFINITY' ? (one.primary ?? []) : [],
+  );
+  const follows = (first: string): boolean =>
+    cib.configuration.constraints.some((one) => one.kind === 'order' && one.first === first && one.then === id);
+  return primaries.find((one) => stateOf(cluster, one)?.group !== undefined && follows(one)) ?? name;
+}
+
 export async function checkVolume(pair: RunningPair, request: VolumeRequest): Promise<Result<TaskCheck<VolumePlan>>> {
   const { directory } = request;
   const { nodes } = pair;
@@ -123,9 +135,10 @@ export async function checkVolume(pair: RunningPair, request: VolumeRequest): Pr
   const { cib, cluster } = situation;
   const volumes = volumesIn(cib);
   const existing = volumes.find((volume) => volume.directory === directory);
-  if (existing !== undefined) return alreadyAdded(situation, existing, request.with);
+  const named = request.with && leaderOf(situation, request.with);
+  if (existing !== undefined) return alreadyAdded(situation, existing, named);
   if (volumes.length >= volumesMax) return failure('volume-too-many', { limit: volumesMax });
-  const place = findPlace(situation, request, true);
+  const place = findPlace(situation, { with: named }, true);
   if (!place.ok) return place;
   const { name: user, anchor, kind } = place.value;
   if (kind === 'database')

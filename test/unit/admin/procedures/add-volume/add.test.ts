@@ -43,8 +43,8 @@ const answers: Record<string, unknown> = {
 };
 const request = { directory: '/var/cache', disk: { devices: ['/dev/sdb', '/dev/sdb'] as const } };
 
-async function setUp(fencing: object | null = { devices: [{}] }) {
-  const fake = await FakePair.with('property stonith-enabled=true\nprimitive strip stonith:fence_dummy');
+async function setUp(fencing: object | null = { devices: [{}] }, more = '') {
+  const fake = await FakePair.with(`property stonith-enabled=true\nprimitive strip stonith:fence_dummy${more}`);
   const base = fake.runs.parts().pair;
   const temporary = new Map<string, CibChange>();
   /** Does what the cluster does when the command no longer renews its temporary changes. */
@@ -102,6 +102,13 @@ it('lets the service run on its original again if the command dies during the ve
   expect(fake.actions.at(-1)).toMatch(/stops on node1/);
   revertTemporary();
   expect([fake.actions.at(-1), bansIn(fake)]).toEqual(['nginx starts on node1', ['pairbeat-add-volume-node2']]);
+});
+
+it('ties the volume of a service beside a group to that group, so that they cannot part', async () => {
+  const beside = '\nprimitive shop systemd:shop\ncolocation near inf: shop address\norder late Mandatory: address shop';
+  const { fake, add } = await setUp(undefined, beside);
+  await add({ with: 'shop' });
+  expect(await fake.show()).toMatch(/colocation \S+ inf: service cache-clone:Promoted/);
 });
 
 it('never lets the service start on the empty mount point, and asks to be continued', async () => {
