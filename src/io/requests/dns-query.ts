@@ -61,7 +61,9 @@ export async function queryDns({ address, port, name, from }: DnsQuery, timeoutM
         send(question);
         if (!name) timers.push(setTimeout(() => send(queryOf('localhost', inClassA, false)), alternativeMs));
       };
-      socket.bind(0, from, () => (isConnected ? socket.connect(port, address, begin) : begin()));
+      // With a callback, a failed connect would emit no error.
+      socket.once('connect', begin);
+      socket.bind(0, from, () => (isConnected ? socket.connect(port, address) : begin()));
     };
     timers.push(setTimeout(() => resolve({ kind: 'silent' }), timeoutMs));
     timers.push(setTimeout(() => ask(false), repeatMs));

@@ -44,6 +44,10 @@ it('gets an answer from a server that drops the queries for its version, as BIND
   expect(await queryDns({ address, port: bind.address().port }, 20_000)).toEqual({ kind: 'dns', status: 5 });
 });
 
+it('rejects if the kernel refuses the address, and throws nowhere else', async () => {
+  await expect(queryDns({ address: '127.255.255.255', port: 53 }, 20_000)).rejects.toThrow(/connect EACCES/);
+});
+
 it('fails a request whose answer comes from another address of another host', async () => {
   const url = `dns://${address}:${await server('127.0.0.3')}`;
   expect((await sendRequest({ url, address, accepts: 'any' }, timeouts))?.cause).toContain('comes from 127.0.0.3');
