@@ -1,5 +1,5 @@
 /** Reports a task, such as `pairbeat patch`, that was interrupted and that no command is continuing. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { isLocked } from '../../io/files/command-lock.ts';
@@ -13,11 +13,15 @@ const parseRecord: JsonParser<{ task: string; notes: Record<string, string> }> =
   properties: { task: { type: 'string' }, notes: { type: 'object', additionalProperties: { type: 'string' } } },
 });
 
+/** The peer's command takes no lock on this host. */
+const handOverMs = 120_000;
+
 function textFor(path: string, self: string, isLeft: boolean): string {
   const record = parseRecord(readFileSync(path, 'utf8'));
   const { task, notes } = record.ok ? record.value : { task: '', notes: undefined };
-  // An unattended run repeats its attempts, so its note holds during them too. A hand-over takes no lock while its command runs.
-  if (notes?.[statusNote] || !isLeft || task === handOverName) return notes?.[statusNote] ?? '';
+  const isHandingOver = task === handOverName && Date.now() - statSync(path).mtimeMs < handOverMs;
+  // An unattended run repeats its attempts, so its note holds during them too.
+  if (notes?.[statusNote] || !isLeft || isHandingOver) return notes?.[statusNote] ?? '';
   return task === 'add postgresql'
     ? `"pairbeat add postgresql" has not finished. Start both hosts, and run "pairbeat resume" on ${self}. If the peer is lost for good, run "pairbeat resume --peer-lost" there`
     : `a command that changes both hosts has not finished. Run "pairbeat resume" on ${self} to see and continue it`;

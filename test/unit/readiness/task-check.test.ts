@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -42,4 +42,12 @@ it.each([
   if (isRunning) onTestFinished((await takeLock(folder))!);
   const context = { self: 'node1', directories: { stateDir: folder, runDir: folder } } as CheckContext;
   expect((await taskCheck.run(context)).findings).toHaveLength(count);
+});
+
+it('reports a hand-over that was left long ago', async () => {
+  const folder = temporaryDirectory();
+  writeFileSync(join(folder, 'procedure.json'), JSON.stringify({ task: 'remove (hand-over)', notes: {} }));
+  utimesSync(join(folder, 'procedure.json'), 1e9, 1e9);
+  const context = { self: 'node1', directories: { stateDir: folder, runDir: folder } } as CheckContext;
+  expect((await taskCheck.run(context)).findings).toHaveLength(1);
 });

@@ -1,6 +1,6 @@
 /** Finishes the hand-over of `remove` on the host that keeps the services, if the host of the command is gone. */
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { handOverName } from '../../../protocol/procedures.ts';
+import { handOverName, statusNote } from '../../../protocol/procedures.ts';
 import { activitySteps } from '../runner/activity.ts';
 import type { RecordedTask, TaskContext } from '../runner/task.ts';
 import { checkOnline, waitFor } from '../runner/wait.ts';
@@ -12,10 +12,15 @@ async function isDueHere({ pair }: TaskContext, { peer, deletion: { ids } }: Han
   const cib = await pair.readCib();
   if (!cib.ok) return cib;
   if (!isDeleted(cib.value, ids) || !isMarked(cib.value, peer, ids)) return success(false);
-  const activity = (await checkOnline(pair)).ok ? await pair.on(peer, activitySteps).read({}) : undefined;
-  const task = activity?.ok ? activity.value.task : undefined;
+  if (!(await checkOnline(pair)).ok) return success(true);
+  const activity = await pair.on(peer, activitySteps).read({});
+  if (!activity.ok) return activity;
+  const { task } = activity.value;
   return task === undefined ? success(true) : failure('procedure-unfinished', { node: peer, task });
 }
+
+const failedText = ({ services }: HandOver): string =>
+  `"pairbeat remove" could not start ${services.ids.join(', ')} here, and keeps trying. "journalctl -u pairbeat-resume" shows why`;
 
 export const handOverTask: RecordedTask<HandOver> = {
   name: handOverName,
@@ -30,12 +35,15 @@ export const handOverTask: RecordedTask<HandOver> = {
       title: `Let systemd start ${plan.services.ids.join(', ')}`,
       isIrreversible: true,
       worksWithoutPeer: true,
-      // The step itself asks the pair, and changes nothing if the removal has ended.
-      holdsService: async () => true,
+      // After a long absence, only the peer can tell that nobody has started the services there instead.
+      holdsService: async () => (await checkOnline(context.pair)).ok || 'unknown',
       async perform(notes) {
         await awaitJoin(context);
         const due = await waitFor(context, hostWaitMs, () => isDueHere(context, plan));
-        return due.ok && due.value ? noteUndecided(notes, await startHere(context.pair, plan.services)) : due;
+        if (!due.ok || !due.value) return due;
+        const started = await startHere(context.pair, plan.services);
+        if (!started.ok) notes.set(statusNote, failedText(plan));
+        return noteUndecided(notes, started);
       },
     },
   ],

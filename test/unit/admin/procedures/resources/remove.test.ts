@@ -397,6 +397,16 @@ order after-data Mandatory: data-clone:promote service:start
       expect(pair.peerRuns.record!.notes['status']).toContain('drbdmeta - v08 /dev/b');
     });
 
+    it('names any other failure in the status, and needs the peer to continue from an old record', async () => {
+      const pair = await interrupted();
+      pair.offline.add('node1');
+      pair.onCall = () => failure('procedure-step-failed', { node: 'node2', reason: 'The mount fails.' });
+      await boot(pair);
+      const { record } = pair.peerRuns;
+      expect(record!.notes['status']).toContain('could not start data');
+      expect(await isServiceHeld(handOverTask as never, record!, pair.peerRuns.parts())).toBe('unknown');
+    });
+
     it('is left to the host of the command while that has its record, and is forgotten when that has finished', async () => {
       const pair = await interrupted();
       pair.peerRuns.peerActivity = { isRunning: true, task: 'remove' };
