@@ -162,6 +162,8 @@ const trouble = (site: Site): Story => ({
     const [active, passive] = rolesOf(site);
     passive.write(siteFile, 'server { lisen 8080; }\n');
     await passive.must(['chown', 'www-data', siteFile]);
+    await reports(active, /www-data can write/);
+    await passive.must(['chown', 'root', siteFile]);
     await reports(active, /are not copied, because "nginx -t" fails on/);
     assert.equal(active.read(siteFile), siteWith('one'));
   },

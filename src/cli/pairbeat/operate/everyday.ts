@@ -45,7 +45,8 @@ export async function runEveryday(
     ...(['move', 'standby'].includes(name) && { readiness: options.force ? 'ignored' : 'checked' }),
     note: (text: string): void => void notes.push(text),
   };
-  if (context.readiness === 'checked') notes.push(...(await copyBeforeMove(directoriesOf(session, options))));
+  if (context.readiness === 'checked')
+    notes.push(...(await copyBeforeMove(directoriesOf(session, options), interrupted)));
   const answer = await withPair(context, operate);
   if (!answer.ok) return session.finish(fail(invocation, answer.problem));
   const { headline, changed, cluster } = answer.value;
