@@ -1,6 +1,7 @@
 /** Runs Compose as root for the file that `pairbeat add service` or `init` was given. */
-import { existsSync, lstatSync, realpathSync, type Stats } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { existsSync, lstatSync, readlinkSync, realpathSync, type Stats } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { orElse } from '../../io/health/kernel-files.ts';
 import { type ProgramEnd, runProgram } from '../program.ts';
 import { textOf } from '../units/unit-files.ts';
 import { buildPaths, type Engine, EngineError } from './engine.ts';
@@ -16,9 +17,18 @@ export const projectFiles: readonly string[] = [...defaultNames, ...companions];
 
 export const docker: Engine = (args, timeout = 10_000) => runProgram('docker', args, { timeout });
 
+const linksMax = 40;
+
 const withParents = (path: string): string[] => (path === '/' ? [path] : [path, ...withParents(dirname(path))]);
 
 const nearest = (path: string): string => withParents(path).find(existsSync)!;
+
+/** Adds the path through each link on the way, because its target may be missing, or another link. */
+function withLinks(path: string, hops: number = 0): string[] {
+  const link = withParents(path).findLast((one) => orElse(false, () => lstatSync(one).isSymbolicLink()));
+  if (link === undefined || hops >= linksMax) return [path];
+  return [path, ...withLinks(join(resolve(dirname(link), readlinkSync(link)), relative(link, path)), hops + 1)];
+}
 
 /** Judges the file, its companions and the `named` paths. A member of the group docker can become root in any case. */
 export function untrustedPath(file: string, named: readonly string[] = []): string | undefined {
@@ -33,7 +43,9 @@ export function untrustedPath(file: string, named: readonly string[] = []): stri
   const ownGroups = groups.filter(([name, , , others]) => !others && users.some(([user]) => user === name));
   // The group's bits also show an access control list, so those of root's group are not trusted.
   const gids = [Number(dockerGid), ...ownGroups.map(([, , gid]) => Number(gid))];
-  const paths = [file, ...companions.map((name) => join(dirname(file), name)), ...named];
+  const paths = [file, ...companions.map((name) => join(dirname(file), name)), ...named].flatMap((path) =>
+    withLinks(path),
+  );
   const folders = paths.filter((path) => !existsSync(`${path}/`)).map((path) => realpathSync(nearest(dirname(path))));
   const isOpen = (path: string, status: Stats): boolean => {
     // The sticky bit protects the entries of a parent, but lets anyone add an override file to the folder itself.

@@ -92,10 +92,12 @@ export function presentData(properties: UnitProperties, isLocal: IsLocal): Writt
   // A package keeps files of root there too.
   const conventional = [`/var/lib/${name}`, `/var/spool/${name}`].flatMap((top) => dataIn(top, isLocal, Boolean));
   const declared = stateFoldersOf(properties).flatMap((top) => dataIn(top, isLocal, () => true));
-  const awaited = properties.get('StateDirectory')?.join() ? [] : awaitedIn(`/var/lib/${name}`, isLocal);
-  const open = processesOf(properties).flatMap((pid) => [
-    ...filesOpenForWriting(pid, isLocal),
-    ...mappedFiles(pid, isLocal),
-  ]);
+  const pids = processesOf(properties);
+  const isChroot = (): boolean =>
+    pids.some((pid) => orElse('', () => readlinkSync(`/proc/${pid}/root`)) === `/var/lib/${name}`);
+  const awaited = properties.get('StateDirectory')?.join()
+    ? []
+    : awaitedIn(`/var/lib/${name}`, isLocal).filter(() => !isChroot());
+  const open = pids.flatMap((pid) => [...filesOpenForWriting(pid, isLocal), ...mappedFiles(pid, isLocal)]);
   return [...declared, ...conventional, ...awaited, ...[...new Set(open)].map(withFolder)];
 }

@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, readFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { CheckContext } from '../../../../src/readiness/check.ts';
@@ -166,4 +166,12 @@ it('trusts no project that another user can change or add a file to', () => {
   expect(untrustedPath(file)).toBe(variables);
   chmodSync(dirname(file), 0o1777);
   expect(untrustedPath(file)).toBe(dirname(file));
+});
+
+it('trusts no link whose missing target another user can create', () => {
+  const [file, other] = [put(join(temporaryDirectory(), 'compose.yaml'), ''), temporaryDirectory()];
+  symlinkSync(join(other, 'missing.yaml'), join(dirname(file), 'compose.override.yaml'));
+  expect(untrustedPath(file)).toBeUndefined();
+  chmodSync(other, 0o1777);
+  expect(untrustedPath(file)).toBe(other);
 });
