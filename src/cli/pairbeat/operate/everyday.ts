@@ -5,7 +5,7 @@ import { withPair } from '../../../admin/everyday/open-pair.ts';
 import type { Outcome } from '../../../admin/everyday/operations.ts';
 import { isManaged, unitsOf } from '../../../admin/everyday/units.ts';
 import { copyBeforeMove } from '../../../admin/procedures/files/before-move.ts';
-import { type Result, success } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import { wholeNumber } from '../option-values.ts';
@@ -47,7 +47,8 @@ export async function runEveryday(
   };
   if (context.readiness === 'checked')
     notes.push(...(await copyBeforeMove(directoriesOf(session, options), interrupted)));
-  const answer = await withPair(context, operate);
+  const isCancelled = notes.length > 0 && interrupted.aborted;
+  const answer = isCancelled ? failure('procedure-interrupted') : await withPair(context, operate);
   if (!answer.ok) return session.finish(fail(invocation, answer.problem));
   const { headline, changed, cluster } = answer.value;
   const { nodes, verdict } = cluster;
