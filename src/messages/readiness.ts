@@ -1,14 +1,17 @@
 /** The messages about whether a node could serve, and those of `pairbeat readiness`. */
 import type { MessageTable } from './template.ts';
 
+/** `toCorrect` is empty if the finding has its own remedy. */
+const findingAdvice = '[Correct that on {toCorrect}. ]Then run "pairbeat readiness" to check it.';
+
 export const readinessMessages = {
   'survival-not-ready': {
     what: 'If {lost} fails, {survivor} cannot serve {resources}[, nor could {alsoOn} after a restart]: {text}.',
-    advice: 'Correct that on {survivor}[ and {alsoOn}]. Then run "pairbeat readiness" to check it.',
+    advice: findingAdvice,
   },
   'readiness-finding': {
-    what: '[{resource} on ]{nodes}: {text}.',
-    advice: 'Correct that on {nodes}. Then run "pairbeat readiness" to check it.',
+    what: '[{resource} on ][{nodes}: ]{text}.',
+    advice: findingAdvice,
   },
   'readiness-data': {
     what: '[{resource} on ]{nodes}: {text}.',
@@ -23,7 +26,7 @@ export const readinessMessages = {
   'readiness-finding-ended': { what: 'This finding[ about {resource}] has ended: {text}.' },
   'move-target-not-ready': {
     what: '{node} is not ready for {resource}: {text}.',
-    advice: 'Correct that on {node} first, or repeat the command with --force.',
+    advice: 'Repeat the command when {node} is ready, or now with --force.',
   },
   'readiness-unfinished': {
     what: 'The readiness checks have not finished on both nodes.',

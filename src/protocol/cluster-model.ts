@@ -84,6 +84,8 @@ export interface ResourceOnNode {
   readonly failureThreshold?: number;
   /** Why a start or a promotion there would fail, according to a finding. */
   readonly unready?: string;
+  /** The code of that finding. */
+  readonly unreadyCode?: string;
   /** The last report of the agent there, while the resource starts or runs. */
   readonly replication?: ReplicationReport;
 }
@@ -110,8 +112,12 @@ export interface VerdictReason {
   readonly state: 'degraded' | 'down';
   /** A stable problem code. */
   readonly code: string;
+  /** What it is about, such as a resource or a path. Of several resources, it is the first. */
+  readonly subject?: string;
   readonly text: string;
   readonly advice: string;
+  /** The subject of an earlier reason that explains this one. The terminal and the page omit such a reason. */
+  readonly followsFrom?: string;
   /** Set on the reasons why `canFailOver` is false. */
   readonly blocksFailover?: true;
 }

@@ -93,7 +93,7 @@ function publicModel(status: StatusReport): Pick<StatusReport, 'cluster' | 'cond
     if (Array.isArray(value)) return value.map((item) => hide(item));
     if (typeof value === 'object' && value !== null)
       return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, hide(part, key)]));
-    const isText = typeof value === 'string' && ['id', 'text', 'reason'].includes(name);
+    const isText = typeof value === 'string' && ['id', 'subject', 'text', 'reason'].includes(name);
     const rest = isText ? changed.reduce((left, [text, shown]) => left.replaceAll(text, shown), value) : value;
     return typeof rest === 'string'
       ? rest

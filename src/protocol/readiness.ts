@@ -14,6 +14,10 @@ export const readinessWaitMs = 60_000;
 
 /** The text names no node, so that the status can list a finding of both nodes once. */
 export interface ReadinessFinding extends Finding {
+  /** The kind of the finding, by default the name of its check. A report of release 1.2.0 has none. */
+  readonly code?: string;
+  /** What it is about, such as a path, if that is narrower than the resource. */
+  readonly subject?: string;
   /** The ID of the resource. Without it, the finding concerns the whole host. */
   readonly resource?: string;
   /** The names of what differs between the hosts. */
@@ -27,6 +31,13 @@ export interface ReadinessFinding extends Finding {
   /** The folder whose data would stay behind in a failover. */
   readonly folder?: string;
 }
+
+/** The codes that are not the name of a check. */
+export const findingCodes = { disk: 'disk', compose: 'compose', failingCheck: 'check' } as const;
+
+/** The findings with these codes quote a failure. The text of every other one has its own remedy. */
+export const lacksRemedy = (code = ''): boolean =>
+  ['agents', 'servers', 'ready.d', 'rehearsal', findingCodes.compose, 'host-sick'].includes(code);
 
 export const quoting = (finding: ReadinessFinding, output: string): ReadinessFinding => ({
   ...finding,

@@ -75,6 +75,8 @@ const parseBody: JsonParser<Body> = jsonParser({
             properties: {
               level: { enum: findingLevels },
               text,
+              code: text,
+              subject: text,
               resource: text,
               output: text,
               summary: text,

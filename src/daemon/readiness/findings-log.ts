@@ -1,7 +1,7 @@
 /** Logs each finding of this node when it begins and when it ends. */
 import type { Log } from '../../ports/log.ts';
 import type { NodeReadiness, ReadinessFinding } from '../../protocol/readiness.ts';
-import { codeOf } from '../status/model-readiness.ts';
+import { problemOf } from '../status/model-readiness.ts';
 
 export function logChanges(
   log: Log,
@@ -20,10 +20,8 @@ export function logChanges(
         fields: { resource, text: (summary ?? text).split('. ')[0]! },
       });
   for (const finding of without(present, former)) {
-    const { resource = '', text, level, summary } = finding;
-    log.write(level === 'note' ? 'info' : 'warning', {
-      code: codeOf(finding),
-      fields: { resource, nodes: self, text, ...(summary !== undefined && { summary }) },
-    });
+    const { level, summary } = finding;
+    const { code, fields } = problemOf(finding, [self], [self]);
+    log.write(level === 'note' ? 'info' : 'warning', { code, fields: { ...fields, ...(summary && { summary }) } });
   }
 }

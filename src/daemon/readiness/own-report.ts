@@ -5,6 +5,7 @@ import {
   type CheckOutcomes,
   type CheckRequest,
   type CheckResult,
+  findingCodes,
   quoting,
   type ReadinessFinding,
 } from '../../protocol/readiness.ts';
@@ -46,7 +47,6 @@ export class OwnReport {
       if ('error' in outcome) error ??= `${name}: ${outcome.error}`;
       else this.#results.set(name, outcome);
     this.#failure = error === undefined ? undefined : (this.#failure ?? { sinceMs: nowMs, error });
-    const results = [...this.#results.values()];
     const shown = (text: string): string => publicText(this.#mask(text), textMax);
     const shownFinding = ({ output, summary, ...rest }: ReadinessFinding): ReadinessFinding => {
       const finding = { ...rest, text: shown(rest.text) };
@@ -55,11 +55,13 @@ export class OwnReport {
       return { ...finding, output: shown(output), summary: shown(summary) };
     };
     return {
-      checked: results
+      checked: [...this.#results.values()]
         .flatMap(({ checked }) => checked)
         .slice(0, checkedMax)
         .map((one) => ({ ...one, what: shown(one.what) })),
-      findings: [...results.flatMap(({ findings }) => findings), ...this.#lastingFailure(nowMs)]
+      findings: [...this.#results]
+        .flatMap(([code, { findings }]) => findings.map((finding): ReadinessFinding => ({ code, ...finding })))
+        .concat(this.#lastingFailure(nowMs))
         .sort((left, right) => findingLevels.indexOf(left.level) - findingLevels.indexOf(right.level))
         .slice(0, findingsMax)
         .map(shownFinding),
@@ -71,6 +73,6 @@ export class OwnReport {
     if (this.#failure === undefined || nowMs - this.#failure.sinceMs < lastingMs) return [];
     const summary = 'A readiness check keeps failing, so the status may lack findings';
     const output = this.#failure.error;
-    return [{ level: 'warning', text: `${summary} (${output}).`, output, summary }];
+    return [{ code: findingCodes.failingCheck, level: 'warning', text: `${summary} (${output}).`, output, summary }];
   }
 }

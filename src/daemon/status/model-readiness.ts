@@ -1,17 +1,26 @@
 /** Derives the verdict's reasons from the findings of the agents and of both nodes' readiness checks. */
 import type { Problem } from '../../core/base/result.ts';
 import type { VerdictReason } from '../../protocol/cluster-model.ts';
-import type { NodeReadiness, ReadinessFinding } from '../../protocol/readiness.ts';
+import { findingCodes, lacksRemedy, type NodeReadiness, type ReadinessFinding } from '../../protocol/readiness.ts';
 import type { ListedResource } from './model-resources.ts';
 
 export interface VerdictFinding extends ReadinessFinding {
   readonly node: string;
-  readonly code: 'agent-finding' | ReturnType<typeof codeOf>;
 }
 
-/** A finding about data names its own remedies. */
-export const codeOf = ({ differences, folder }: ReadinessFinding): `readiness-${'difference' | 'data' | 'finding'}` =>
-  differences ? 'readiness-difference' : folder ? 'readiness-data' : 'readiness-finding';
+const agentCode = 'agent-finding';
+
+/** Returns the problem that shows a finding of these nodes. */
+export function problemOf(finding: ReadinessFinding, nodes: readonly string[], pair: readonly string[]): Problem {
+  const { code, resource = '', differences, folder, subject = folder ?? resource, text } = finding;
+  const kind = differences ? 'difference' : folder ? 'data' : 'finding';
+  const named = nodes.join(' and ');
+  const namesNode = resource === '' && pair.some((node) => text.startsWith(`${node} `));
+  return {
+    code: code === agentCode ? code : `readiness-${kind}`,
+    fields: { resource, subject, nodes: namesNode ? '' : named, text, toCorrect: lacksRemedy(code) ? named : '' },
+  };
+}
 
 const isCertain = ({ level }: ReadinessFinding): boolean => level === 'blocker' || level === 'outage';
 
@@ -22,40 +31,28 @@ export function verdictFindings(
 ): VerdictFinding[] {
   const wanted = new Set(resources.filter(({ shouldRun }) => shouldRun).map(({ id }) => id));
   const ofAgents = resources.flatMap(({ id: resource, findings = [] }) =>
-    findings.map((finding): VerdictFinding => ({ ...finding, resource, code: 'agent-finding' })),
+    findings.map((finding): VerdictFinding => ({ ...finding, resource, code: agentCode })),
   );
   const ofChecks = nodes.flatMap(({ node, findings }) =>
     findings
       .filter(({ resource }) => resource === undefined || wanted.has(resource))
-      .map(
-        (finding): VerdictFinding => ({
-          ...finding,
-          node,
-          code: codeOf(finding),
-        }),
-      ),
+      .map((finding): VerdictFinding => ({ ...finding, node })),
   );
   const all = [...ofAgents, ...ofChecks].filter(({ level }) => level !== 'note');
   return all.filter((finding) => {
-    if (
-      finding.code === 'readiness-finding' &&
-      !isCertain(finding) &&
-      ofAgents.some((other) => isSameDisk(other, finding))
-    )
-      return false;
+    if (finding.code === findingCodes.disk && ofAgents.some((other) => isSameDisk(other, finding))) return false;
     const related = all.filter(
       ({ resource, differences }) => resource === finding.resource && differences === undefined,
     );
     if (finding.differences !== undefined) return !related.some((other) => explains(other, finding));
-    if (finding.code === 'agent-finding' || finding.resource === undefined || finding.level === 'outage') return true;
+    if (finding.code === agentCode || finding.resource === undefined || finding.level === 'outage') return true;
     return (related.find((other) => other.node === finding.node && hides(other, finding)) ?? finding) === finding;
   });
 }
 
-function isSameDisk(ofAgent: VerdictFinding, { node, text }: VerdictFinding): boolean {
-  const subject = /^(The file system \/.*?) (is|has) /.exec(text)?.[1];
-  return subject !== undefined && ofAgent.node === node && ofAgent.text.startsWith(`${subject} with `);
-}
+/** An agent reports only a level and a text, so the first path in that text counts as its subject. */
+const isSameDisk = (ofAgent: VerdictFinding, { node, subject }: VerdictFinding): boolean =>
+  ofAgent.node === node && ofAgent.text.replace(/^[^/]*/, '').startsWith(`${subject} `);
 
 /** A blocker also counts beside an outage, because it forbids the restart. */
 const hides = (cause: ReadinessFinding, { level }: ReadinessFinding): boolean =>
@@ -76,7 +73,12 @@ export function withUnready(
   return resources.map((listed) => {
     const on = Object.entries(listed.on).map(([name, there]) => {
       const blocker = blockers.find(({ node, resource = listed.id }) => node === name && resource === listed.id);
-      return [name, blocker === undefined ? there : { ...there, unready: blocker.text }];
+      return [
+        name,
+        blocker === undefined
+          ? there
+          : { ...there, unready: blocker.text, ...(blocker.code && { unreadyCode: blocker.code }) },
+      ];
     });
     return { ...listed, on: Object.fromEntries(on) };
   });
@@ -86,13 +88,14 @@ export function withUnready(
 export function findingReasons(
   findings: readonly VerdictFinding[],
   obstacles: readonly Problem[],
+  pair: readonly string[],
 ): { readonly state: VerdictReason['state']; readonly problem: Problem }[] {
   const quoted = new Set(obstacles.map(({ fields }) => fields['text']));
   return findings.flatMap((finding) => {
-    const { code, resource = '', text, level } = finding;
+    const { text, level } = finding;
     const same = findings.filter((other) => other.resource === finding.resource && other.text === text);
     if (level !== 'outage' && quoted.has(text)) return [];
-    const nodes = [...new Set(same.map(({ node }) => node))].join(' and ');
-    return [{ state: level === 'outage' ? 'down' : 'degraded', problem: { code, fields: { resource, nodes, text } } }];
+    const nodes = [...new Set(same.map(({ node }) => node))];
+    return [{ state: level === 'outage' ? 'down' : 'degraded', problem: problemOf(finding, nodes, pair) }];
   });
 }

@@ -70,16 +70,19 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
   const earlier = earlierFailureReasons(troubles?.failures ?? [], listed, (resource, name) =>
     losses.get(resource)!.some(({ lost, obstacle }) => lost !== name && obstacle !== undefined),
   );
+  const unpromoted = missingPrimaries(listed, outlook).map((problem) => reasonOf('down', problem));
   const found = [
-    ...missingPrimaries(listed, outlook).map((problem) => reasonOf('down', problem)),
-    ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) => reasonOf(state, problem)),
+    ...unpromoted,
+    ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) =>
+      withCause(reasonOf(state, problem), unpromoted, node),
+    ),
     ...startingUnits(node, listed).map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
     ...unprotectedVolumes(pair, listed).map((problem) => reasonOf('degraded', problem)),
     ...sickHosts(node, listed).map(({ state, problem }) => reasonOf(state, problem)),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
-    ...findingReasons(findings, isPairReady ? [...problems.values()] : []).map(({ state, problem }) =>
+    ...findingReasons(findings, isPairReady ? [...problems.values()] : [], [self, peer]).map(({ state, problem }) =>
       reasonOf(state, problem),
     ),
     ...[...earlier, ...uncheckedOf(listed)].map((problem) => reasonOf('degraded', problem)),
@@ -108,6 +111,15 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     },
     protection: { state: isPairReady && blockers.length > 0 ? 'CANNOT FAIL OVER' : pair.state, reason: text, advice },
   };
+}
+
+/** Marks a resource that runs nowhere because it is, or needs, a resource without a primary. */
+function withCause(reason: VerdictReason, causes: readonly VerdictReason[], node: Engine['node']): VerdictReason {
+  const { code, subject = '' } = reason;
+  if (code !== 'condition-nowhere' || causes.length === 0) return reason;
+  const needed = [subject, ...dependenciesOf([subject], node.options.crm?.stopOrder, 'anyNode').keys()].map(instanceOf);
+  const followsFrom = needed.find((key) => causes.some((cause) => cause.subject === key));
+  return followsFrom === undefined ? reason : { ...reason, followsFrom };
 }
 
 /** These reasons mean that the configuration lacks a protection, and not that one has failed. */
@@ -257,7 +269,7 @@ function namesOf(keys: readonly string[]): string {
 }
 
 function withResources({ code, fields }: Problem, keys: readonly string[]): Problem {
-  return { code, fields: { ...fields, resources: namesOf(keys) } };
+  return { code, fields: { ...fields, subject: keys[0]!, resources: namesOf(keys) } };
 }
 
 /** Keeps the order within each state, and drops a reason that repeats an earlier text. */
@@ -269,5 +281,7 @@ function mostSeriousFirst(reasons: readonly VerdictReason[]): VerdictReason[] {
 
 function reasonOf(state: VerdictReason['state'], problem: Problem): VerdictReason {
   const { what, advice } = describe(problem);
-  return { state, code: problem.code, text: what, advice };
+  const { subject, resource, group = '' } = problem.fields;
+  const about = String(subject || resource || instanceOf(String(group)));
+  return { state, code: problem.code, ...(about && { subject: about }), text: what, advice };
 }

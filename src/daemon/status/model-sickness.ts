@@ -38,7 +38,7 @@ export function sickHosts(
 export const sicknessBlockers = (node: NodeState): VerdictFinding[] =>
   namesOf(node).flatMap((name) => {
     const cause = sicknessOn(node, name)?.cause;
-    return cause ? [{ node: name, code: 'readiness-finding', level: 'blocker', text: `On that host, ${cause}.` }] : [];
+    return cause ? [{ node: name, code: 'host-sick', level: 'blocker', text: `On that host, ${cause}.` }] : [];
   });
 
 /** Returns whether a node's alarm or trouble probably follows from its sickness. */

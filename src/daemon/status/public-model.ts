@@ -5,8 +5,11 @@ import { type ModelInputs, modelReport } from './model-report.ts';
 
 const isPrivate = ({ summary, differences }: ReadinessFinding): boolean => (summary ?? differences) !== undefined;
 
-const publicFinding = (finding: ReadinessFinding): ReadinessFinding =>
-  finding.differences ? { ...finding, text: 'root can read the details' } : withoutOutput(finding);
+function publicFinding(finding: ReadinessFinding): ReadinessFinding {
+  if (!isPrivate(finding)) return finding;
+  const { subject: _, ...rest } = finding;
+  return rest.differences ? { ...rest, text: 'root can read the details' } : withoutOutput(rest);
+}
 
 export function bothModels(inputs: ModelInputs): Pick<StatusReport, 'publicModel'> & ReturnType<typeof modelReport> {
   const complete = modelReport(inputs);

@@ -13,6 +13,7 @@ import type { NodeState } from '../../core/node/state.ts';
 import { groupObstacle } from '../../core/node/status/protection.ts';
 import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
+import { lacksRemedy } from '../../protocol/readiness.ts';
 import { isSetToStandby, type ListedResource } from './model-resources.ts';
 import { clauseOf } from './peer-troubles.ts';
 import type { Troubles } from './trouble-watch.ts';
@@ -58,9 +59,12 @@ export function obstacleToSurvival(
     );
     if (trouble !== undefined)
       return { code: 'survival-node-trouble', fields: { node: survivor, text: clauseOf(trouble) } };
-    const text = resource.on[survivor]?.unready;
-    if (text !== undefined)
-      return because('survival-not-ready', { text, alsoOn: resource.on[lost]?.unready === text ? lost : '' });
+    const { unready: text, unreadyCode } = resource.on[survivor] ?? {};
+    if (text !== undefined) {
+      const alsoOn = resource.on[lost]?.unready === text ? lost : '';
+      const nodes = alsoOn ? `${survivor} and ${alsoOn}` : survivor;
+      return because('survival-not-ready', { text, alsoOn, toCorrect: lacksRemedy(unreadyCode) ? nodes : '' });
+    }
     if (groups.some((group) => isServedOn(node, group, survivor) === false)) return because('survival-no-carrier');
     if (isAloneWithoutPingNodes(node, survivor)) return because('survival-no-ping-node');
   }

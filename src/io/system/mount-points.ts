@@ -6,9 +6,8 @@ export const mountPointsIn = (table: string): string[] =>
   [...table.matchAll(/^[ \t]*[^#\s]\S*[ \t]+(\/\S*)/gm)].map(([, path = '']) => resolve(path.replaceAll('\\040', ' ')));
 export const mounted = (): string[] => mountPointsIn(readFileSync('/proc/self/mounts', 'utf8'));
 
-/** Begins a finding about a file system. By these words the verdict recognizes two findings about the same one. */
-export function fileSystemSubject(path: string): string {
+export function mountPointOf(path: string): string {
   const real = `${realpathSync.native(path)}/`;
   const above = mounted().filter((point) => real.startsWith(`${point}/`));
-  return `The file system ${above.sort().at(-1) ?? '/'}`;
+  return above.sort().at(-1) ?? '/';
 }

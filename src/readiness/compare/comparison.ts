@@ -169,6 +169,7 @@ class Comparison {
       this.#findings.push({
         resource,
         level: 'warning',
+        subject: path,
         text: `The certificate ${path} expired on ${day}, so clients may refuse it. Renew it.`,
       });
     }

@@ -1,6 +1,6 @@
 /** Checks the containers and images of the units that run them. The engine, not systemd, holds their state. */
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
-import type { ReadinessFinding } from '../../protocol/readiness.ts';
+import { findingCodes, type ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
 import { propertyOf, showUnits, type UnitProperties } from '../unit-properties.ts';
 import { type Container, containerFault, EngineError, findImage, type Image, type Project } from './engine.ts';
@@ -131,7 +131,13 @@ async function findingsOf(one: Survey, context: CheckContext, show: typeof showU
   const findings: ReadinessFinding[] = [];
   if (error !== undefined && (isActive || !isOnVolume(one, context))) {
     const level = workload.kind === 'generated' ? 'blocker' : 'warning';
-    findings.push({ resource, level, text: `The Compose project of ${unit} cannot be read`, output: error });
+    findings.push({
+      code: findingCodes.compose,
+      resource,
+      level,
+      text: `The Compose project of ${unit} cannot be read`,
+      output: error,
+    });
   }
   if (one.containers === undefined)
     findings.push({ resource, level: 'note', text: 'Docker is stopped, so its images are not checked.' });

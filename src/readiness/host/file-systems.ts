@@ -2,8 +2,8 @@
 
 import { realpathSync, type StatsFs, statfsSync } from 'node:fs';
 import { traitsOf } from '../../core/agent-kit/traits.ts';
-import { fileSystemSubject, mounted, mountPointsIn } from '../../io/system/mount-points.ts';
-import type { CheckedResource, ReadinessFinding } from '../../protocol/readiness.ts';
+import { mounted, mountPointOf, mountPointsIn } from '../../io/system/mount-points.ts';
+import { type CheckedResource, findingCodes, type ReadinessFinding } from '../../protocol/readiness.ts';
 import { accessError, root } from '../units/account.ts';
 import { nearestExisting } from '../units/settings.ts';
 import { statusOf, textOf } from '../units/unit-files.ts';
@@ -54,13 +54,14 @@ export function spaceTrouble({
 /** Returns at most one finding for each file system, and none for those of the `reported` paths. */
 export function fileSystemFindings(written: readonly WrittenPath[], reported: readonly string[]): ReadinessFinding[] {
   const devices = new Set(reported.map((path) => statusOf(path)?.dev));
-  return written.flatMap(({ path, ...subject }) => {
+  return written.flatMap(({ path, ...scope }) => {
     const real = realpathSync.native(nearestExisting(path));
     const device = statusOf(real)?.dev;
     const trouble = devices.has(device) ? undefined : troubleAt(real);
     if (trouble === undefined) return [];
     devices.add(device);
-    const text = `${fileSystemSubject(real)} ${trouble[0]}, so a service that writes there might fail. ${trouble[1]}`;
-    return { ...subject, level: 'warning', text };
+    const subject = mountPointOf(real);
+    const text = `The file system ${subject} ${trouble[0]}, so a service that writes there might fail. ${trouble[1]}`;
+    return { ...scope, code: findingCodes.disk, subject, level: 'warning', text };
   });
 }

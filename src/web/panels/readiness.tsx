@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { ClusterModel, ClusterNode } from '../../protocol/cluster-model.ts';
-import type { NodeReadiness, ReadinessFinding } from '../../protocol/readiness.ts';
+import { lacksRemedy, type NodeReadiness, type ReadinessFinding } from '../../protocol/readiness.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { type Label, sortedNodes, type Tone } from '../data/cluster.ts';
 import { PageContext } from '../data/context.ts';
@@ -90,9 +90,9 @@ function findingsOf(name: string, result: NodeReadiness | undefined, { resources
   ];
   // The model also names the blockers of a sick host, and is all that a visitor without details gets.
   for (const { id, on } of wanted) {
-    const text = on[name]?.unready;
+    const { unready: text, unreadyCode: code = '' } = on[name] ?? {};
     if (text !== undefined && !found.some((one) => one.text === text))
-      found.unshift({ level: 'blocker', resource: id, text });
+      found.unshift({ code, level: 'blocker', resource: id, text });
   }
   return found;
 }
@@ -108,7 +108,7 @@ function readinessLabel(findings: readonly ReadinessFinding[], hasResult: boolea
 
 function adviceFor(name: string, findings: readonly ReadinessFinding[]): string[] {
   const advice = findings
-    .filter(({ level }) => level !== 'note')
+    .filter(({ level, code, differences }) => level !== 'note' && (differences || lacksRemedy(code)))
     .map(({ differences }) =>
       differences === undefined
         ? `Correct that on ${name}. Then run “pairbeat readiness” to check it.`

@@ -18,7 +18,10 @@ export function VerdictPanel({ live }: { readonly live: LiveView }): JSX.Element
   const { tone, text } = headline(live);
   const isCurrent = !live.isStale && problem === undefined;
   const reasons = status !== undefined && isCurrent ? modelOf(status).verdict.reasons : [];
-  const [shown, hidden] = shownAndHidden(reasons, reasonsShown);
+  const [shown, hidden] = shownAndHidden(
+    reasons.filter(({ followsFrom }) => !followsFrom),
+    reasonsShown,
+  );
   const title = `${text} ${status?.node ?? ''} – Pairbeat`;
   useEffect(() => {
     document.title = title;

@@ -219,9 +219,10 @@ describe('a promotable clone', { timeout }, () => {
       expect(await output(site, 'pairbeat move web')).toMatch(/^failed.*This copy waits/s);
       site.pair.cutPower('node1');
       await site.settle();
-      expect(await output(site, 'pairbeat status', 'node2')).toMatch(
-        /^failed: DOWN: db is promoted on no node.*waits for/,
-      );
+      const status = await output(site, 'pairbeat status', 'node2');
+      expect(status).toMatch(/^failed: DOWN: db is promoted on no node.*waits for/);
+      expect(status.match(/DOWN:/g), status).toHaveLength(1);
+      expect(await output(site, 'pairbeat status --json', 'node2')).toMatch(/"followsFrom": ?"db"/);
       for (const name of ['db', 'dbs', 'web'])
         expect(await output(site, `crm explain ${name}`, 'node2')).toContain('This copy waits for node1.');
     }));

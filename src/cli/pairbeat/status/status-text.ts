@@ -51,7 +51,8 @@ function conditionText(terminal: Terminal, status: StatusReport): string {
   const elsewhere = new Set(['split-record', ...status.alarms.map(({ code }) => code)]);
   const troubles =
     status.cluster?.verdict.reasons.filter(
-      ({ state, code, blocksFailover }) => !blocksFailover && (state === 'down' || !elsewhere.has(code)),
+      ({ state, code, blocksFailover, followsFrom }) =>
+        !blocksFailover && !followsFrom && (state === 'down' || !elsewhere.has(code)),
     ) ??
     status.condition?.troubles ??
     [];

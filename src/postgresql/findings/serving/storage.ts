@@ -3,7 +3,7 @@ import { accessSync, constants, type StatsFs, statfsSync, statSync } from 'node:
 import { dirname, join } from 'node:path';
 import type { Finding } from '../../../core/findings/report.ts';
 import { withRightsOf } from '../../../io/process/spawn-as-user.ts';
-import { fileSystemSubject } from '../../../io/system/mount-points.ts';
+import { mountPointOf } from '../../../io/system/mount-points.ts';
 import { linkedTablespaces } from '../../server/layout.ts';
 import { errorCode } from '../../server/outcome.ts';
 import { blocker, type Check, warning } from '../check.ts';
@@ -23,7 +23,7 @@ function shortage(path: string, { bavail, bsize, blocks, files, ffree }: StatsFs
   )
     return [];
   const [subject, effect] = [
-    `${fileSystemSubject(path)} with ${path}`,
+    `The file system ${mountPointOf(path)} with ${path}`,
     'so the server cannot keep writing as the primary',
   ];
   if (bytes < neededBytes) return [blocker(`${subject} is full, ${effect}. Free some disk space.`)];
@@ -59,7 +59,7 @@ export const storageCheck = (watch: ConfigurationWatch): Check => ({
         if (errorCode(error) === 'EROFS')
           return [
             blocker(
-              `${fileSystemSubject(path)} with ${path} is read-only (EROFS). Check the kernel log, and mount it for writing.`,
+              `The file system ${mountPointOf(path)} with ${path} is read-only (EROFS). Check the kernel log, and mount it for writing.`,
             ),
           ];
         return [

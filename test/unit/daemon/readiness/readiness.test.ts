@@ -101,6 +101,15 @@ it('shows a finding on both nodes within a minute, without secrets, and logs it 
   expect([one.shown, two.logged]).toEqual([[], ['readiness-finding', 'readiness-finding-ended']]);
 });
 
+it("gives a finding the name of its check as its code, and sends the peer a check's own code and subject", async () => {
+  two.found = [masked, { ...masked, code: 'disk', subject: '/srv' }];
+  await pass(50_000);
+  expect(one.readiness.nodes.flatMap(({ findings }) => findings)).toMatchObject([
+    { code: 'test' },
+    { code: 'disk', subject: '/srv' },
+  ]);
+});
+
 it('runs once in each interval while nothing changes', async () => {
   one.runs.length = 0;
   await pass(450_000);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { verdictFindings } from '../../../../src/daemon/status/model-readiness.ts';
+import { findingReasons, verdictFindings } from '../../../../src/daemon/status/model-readiness.ts';
 import type { ListedResource } from '../../../../src/daemon/status/model-resources.ts';
 
 it.each([
@@ -11,5 +11,6 @@ it.each([
     { resource: 'named', level: 'warning', text: 'It differs.', differences: [`the dynamic records of ${file}`] },
   ] as const;
   const named = { id: 'named', shouldRun: true } as ListedResource;
-  expect(verdictFindings([named], [{ node: 'node1', checked: [], findings }]).map(({ code }) => code)).toEqual(codes);
+  const found = verdictFindings([named], [{ node: 'node1', checked: [], findings }]);
+  expect(findingReasons(found, [], []).map(({ problem }) => problem.code)).toEqual(codes);
 });

@@ -9,8 +9,8 @@ it.each([
 ])('counts a full /srv on node1 and, on %s, a full %s as %i', (node, mount, count) => {
   const ofAgent = { node: 'node1', level: 'blocker', text: 'The file system /srv with /srv/db/pg_wal is full.' };
   const database = { id: 'db', shouldRun: true, findings: [ofAgent] } as unknown as ListedResource;
-  const text = `The file system ${mount} is full or nearly full.`;
-  const found = verdictFindings([database], [{ node, checked: [], findings: [{ level: 'warning', text }] }]);
+  const finding = { code: 'disk', subject: mount, level: 'warning', text: 'Any words.' } as const;
+  const found = verdictFindings([database], [{ node, checked: [], findings: [finding] }]);
   expect(found).toHaveLength(count);
   expect(found[0]).toMatchObject(ofAgent);
 });
