@@ -10,7 +10,6 @@ import { failure, type Problem, type Result, success } from '../core/base/result
 import type { EngineEvent } from '../core/engine.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
 import type { NodeState } from '../core/node/state.ts';
-import { syncCapability } from '../core/transport/codec/history-message.ts';
 import { hasSystemd } from '../io/agents/unit-drop-in.ts';
 import { createDurableFiles } from '../io/files/durable-file.ts';
 import { timerStamps } from '../io/files/timer-stamps.ts';
@@ -51,6 +50,7 @@ import { createHooks, type Hooks } from './hooks/hooks.ts';
 import { createStartStop, type StartStop } from './hooks/start-stop.ts';
 import { withDebugTrace } from './journal/debug-trace.ts';
 import type { NodeParts } from './node-parts.ts';
+import { PeerChannel } from './peer/channel.ts';
 import { pidFilesOf } from './pid-files.ts';
 import { isTakeoverNear } from './readiness/late-peer.ts';
 import { nodeReadiness } from './readiness/node-readiness.ts';
@@ -87,6 +87,7 @@ export class NodeComponents {
   readonly #lifeCycle: LifeCycle;
   readonly activity = new Activity();
   readonly driver: Driver;
+  readonly channel: PeerChannel;
   readonly #hooks: Hooks;
   readonly alerts: Alerts;
   readonly checks: Checks;
@@ -127,7 +128,8 @@ export class NodeComponents {
   constructor(parts: NodeParts, lifeCycle: LifeCycle) {
     this.#parts = parts;
     this.#lifeCycle = lifeCycle;
-    const { activity } = this;
+    this.channel = new PeerChannel({ ...parts, driver: () => this.driver });
+    const { activity, channel } = this;
     this.pidFiles = pidFilesOf(parts.directories.runDir);
     this.#hooks = createHooks({
       configuration: () => parts.configuration,
@@ -149,7 +151,7 @@ export class NodeComponents {
     this.watchdog = createNodeWatchdog({
       ...parts,
       stateDir: parts.directories.stateDir,
-      feed: (event) => this.driver.feed(event),
+      channel,
       deliver: (enforcement) => this.hostEvents.handlers.enforcement?.(enforcement),
       status: () => this.status(),
       statusChanged: () => activity.noteChange(),
@@ -158,31 +160,20 @@ export class NodeComponents {
       this.status(),
     );
     const { self, peer } = parts.engine.node.options;
-    this.setupRelay = createSetupRelay(parts, (event) => this.driver.feed(event));
+    this.setupRelay = createSetupRelay(parts, channel);
     if (hasSystemd(parts.directories.runDir))
-      this.units = new ManagedUnits({
-        ...parts,
-        activity,
-        programs: unitPrograms(parts.host),
-        feed: (event) => this.driver.feed(event),
-      });
+      this.units = new ManagedUnits({ ...parts, activity, channel, programs: unitPrograms(parts.host) });
     this.readiness = nodeReadiness(parts, {
       activity,
-      feed: (event) => this.driver.feed(event),
+      channel,
       resources: () => this.status().cluster?.resources ?? [],
       performStep: (request) => this.setupRelay.run(request),
     });
     this.syncFiles = configurationSyncer(parts.directories);
     this.answers = new DurableAnswers({
-      self,
-      peer,
+      channel,
       writes: parts.writes,
-      canAskPeer: () =>
-        parts.engine.node.peer.presence === 'up' &&
-        parts.engine.transport.peer?.capabilities.split(',').includes(syncCapability) === true,
       awaitsMessages: () => (parts.engine.transport.peer?.window.missing.size ?? 0) > 0,
-      send: (message) =>
-        this.driver.feed({ to: 'transport', event: { type: 'send', nowUs: parts.clock.nowUs(), message, dest: peer } }),
     });
     this.fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.diskFencing = createDiskFencing({
@@ -207,15 +198,9 @@ export class NodeComponents {
       disk: createDurableFiles(parts.directories.stateDir),
       nowMs: () => parts.clock.nowUs() / 1000,
       model: () => this.status().cluster,
-      toPeer: (message) => {
-        const { presence, product } = parts.engine.node.peer;
-        if (presence === 'up' && product === 'pairbeat')
-          this.driver.feed({
-            to: 'transport',
-            event: { type: 'send', nowUs: parts.clock.nowUs(), message, dest: peer },
-          });
-      },
+      toPeer: (message) => channel.notify('delivered', message),
     });
+    channel.listen('delivered', (message) => this.alerts.receive(message));
     const alerts = new AlertWatcher(parts.engine, deferredAlerts(this.alerts.send, parts.log));
     this.witness = new WitnessLink(
       () => parts.configuration.witness,
@@ -240,6 +225,7 @@ export class NodeComponents {
     this.failures = new EarlierFailures({
       ...parts,
       activity,
+      channel,
       driver: () => this.driver,
       disk: parts.writes.watching(createDurableFiles(parts.directories.stateDir)),
       nowUs: () => parts.clock.nowUs(),
@@ -281,20 +267,10 @@ export class NodeComponents {
       ownDeadtime: (deadtimeMs) =>
         parts.host.reconfigure({ guardianSettings: guardianSettingsOf(parts.configuration, deadtimeMs) }),
       guardianIdentity: (identity) => parts.host.setGuardianCredentials(guardianCredentialsOf(identity, parts)),
-      // Crm mode: requests for a plan, and the peer's messages that replicate the CIB, go to the scheduler's process.
+      // Crm mode: requests for a plan go to the scheduler's process.
       ask: (question) => parts.crm?.ask(question),
-      storeMessage: (message) => {
-        if (!this.troubleWatch.receive(message) && !this.alerts.receive(message)) parts.crm?.fromPeer(message);
-      },
-      historyMessage: (message) => {
-        if (this.units?.exchange.receive(message) === true) return;
-        if (
-          ![this.watchdog, this.requests, this.setupRelay, this.answers, this.readiness].some((part) =>
-            part.receive(message),
-          )
-        )
-          parts.history.fromPeer(message);
-      },
+      storeMessage: (message) => channel.receive(message),
+      historyMessage: (message) => channel.receive(message),
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
       clusterEventAtOnce: (event) => this.#hostCache.onClusterEvent(event),
       clusterEvent: (event) => this.#hooks.onClusterEvent(event),
@@ -305,19 +281,19 @@ export class NodeComponents {
       exit: lifeCycle.leave,
       fault: lifeCycle.fault,
     });
-    parts.history.connect(parts.engine, this.driver);
+    parts.history.connect(parts.engine, channel);
     this.hostWatch = new HostWatch({
       ...parts,
       probes: (volumes) => realProbes(parts, volumes),
       modelOf: (node) => this.status(node).cluster,
       disk: createDurableFiles(parts.directories.stateDir),
       activity,
-      driver: this.driver,
+      channel,
     });
     this.troubleWatch = new TroubleWatch({
       activity,
       engine: parts.engine,
-      driver: this.driver,
+      channel,
       alarms: () =>
         [
           ...(this.units?.alarms.list() ?? []),
@@ -345,7 +321,7 @@ export class NodeComponents {
     this.requests = new Requests({
       ...parts,
       activity,
-      driver: this.driver,
+      channel,
       disk: createDurableFiles(parts.directories.stateDir),
       programs: servicePrograms(parts.host, parts.directories.runDir),
       model: () => this.status().cluster,
@@ -355,7 +331,7 @@ export class NodeComponents {
       node: () => parts.engine.node,
       stamps: timerStamps(),
       programs: servicePrograms(parts.host, parts.directories.runDir),
-      publish: (name, value) => void this.driver.command({ verb: 'attribute', name, value, isHidden: true }, 'a check'),
+      publish: (name, value) => channel.publish(name, value),
       activity,
       wallMs: Date.now,
       log: parts.log,

@@ -99,7 +99,8 @@ export class RunningNode {
     components.notifier.afterStep();
     // The agent host's reports were queued until the boot, and are delivered now.
     components.hostEvents.begin();
-    this.#parts.crm?.connect({ ...this.#parts, driver: components.crmDriver, activity: components.activity });
+    const { crmDriver: driver, channel, activity } = components;
+    this.#parts.crm?.connect({ ...this.#parts, driver, channel, activity });
     components.networkEvents.follow(() => components.change.reviewLinks());
     components.troubleWatch.begin();
     components.files.begin();

@@ -8,7 +8,6 @@ import { randomUUID } from 'node:crypto';
 import { maskData } from '../../core/base/secret.ts';
 import type { AlertAgent, AlertTarget } from '../../core/config/configuration.ts';
 import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
-import type { Message } from '../../core/transport/codec/message.ts';
 import type { Disk } from '../../ports/disk.ts';
 import type { Log } from '../../ports/log.ts';
 import { type Alert, reportsProblem, type VerdictAlert } from '../../protocol/alerts.ts';
@@ -33,7 +32,7 @@ export interface AlertsOptions extends DeliveryParts {
   readonly nowMs: () => number;
   /** Builds the model of the cluster's state, whose verdict is watched. Without it, mails wait for no verdict. */
   readonly model?: () => ClusterModel | undefined;
-  readonly toPeer?: (message: Message) => void;
+  readonly toPeer?: (message: string) => void;
   readonly activity: Activity;
   readonly log: Log;
 }
@@ -42,8 +41,7 @@ export interface Alerts {
   /** Takes over the alerts that the previous daemon left. New alerts are held until then, so that the order is kept. It also begins to watch the verdict. */
   open(): Promise<void>;
   send(alert: Alert): void;
-  /** Returns false for a message of the peer that belongs to another component. */
-  receive(message: Message): boolean;
+  receive(message: string): void;
   /** One alarm for each recipient whose last alert was not delivered. */
   alarms(): readonly DaemonAlarm[];
   /** Handles `pairbeat cleanup`. */

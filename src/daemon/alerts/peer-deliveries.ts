@@ -2,8 +2,6 @@
  * Lets the pair send each verdict once. A node reports each delivery to its peer, which then leaves that recipient out.
  * So a recipient that only one node knows or reaches still gets the alert.
  */
-import { storeMessageType } from '../../core/transport/auth/store-messages.ts';
-import { type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
 import type { VerdictAlert } from '../../protocol/alerts.ts';
 import { remember } from './pending.ts';
 
@@ -11,18 +9,13 @@ import { remember } from './pending.ts';
 export const peersTurnMs = 12_000;
 const validMs = 30_000;
 
-/** An earlier release drops a message of this type silently. */
-export const deliveryMessage = (recipient: string, { condition }: VerdictAlert): Message =>
-  messageOf(storeMessageType, { delivered: `${recipient} ${condition}` });
+export const deliveryMessage = (recipient: string, { condition }: VerdictAlert): string => `${recipient} ${condition}`;
 
 export class PeerDeliveries {
   readonly #atMs = new Map<string, number>();
 
-  /** Returns false for a message that belongs to another component. */
-  receive(message: Message, nowMs: number): boolean {
-    const delivered = textOf(message, 'delivered');
-    if (delivered !== undefined) remember(this.#atMs, delivered, nowMs);
-    return delivered !== undefined;
+  receive(message: string, nowMs: number): void {
+    remember(this.#atMs, message, nowMs);
   }
 
   /** Returns whether the peer has just delivered this verdict. Each delivery counts once. */

@@ -3,29 +3,25 @@
  * effect at once. Records that a reboot discards, such as fail counts, need no wait.
  */
 
-import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { leaseFile } from '../../core/lease/record.ts';
 import { unmanagedAtPeerFile } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import { standbyFile } from '../../core/node/standby-state.ts';
-import { historyMessageType, syncCapability } from '../../core/transport/codec/history-message.ts';
-import { type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
+import { syncCapability } from '../../core/transport/codec/history-message.ts';
+import { textOf } from '../../core/transport/codec/message.ts';
 import { withinMs } from '../../io/system/within.ts';
 import type { Verb } from '../../protocol/verbs.ts';
 import { recordsFile } from '../failures/records.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import type { PendingWrites } from '../state/pending-writes.ts';
 import type { RequestHandler } from './control-server.ts';
 
 export interface AnswerParts {
-  readonly self: string;
-  readonly peer: string;
+  readonly channel: PeerChannel;
   readonly writes: Pick<PendingWrites, 'stored'>;
-  /** False for a peer that is offline, or whose release does not answer. */
-  readonly canAskPeer: () => boolean;
   /** True while a message of the peer is missing, and will be sent again. */
   readonly awaitsMessages: () => boolean;
-  readonly send: (message: Message) => void;
 }
 
 interface Records {
@@ -57,10 +53,14 @@ const stored: Outcome = 'stored';
 
 export class DurableAnswers {
   readonly #parts: AnswerParts;
-  readonly #waiting = new Map<string, (outcome: Outcome) => void>();
 
   constructor(parts: AnswerParts) {
     this.#parts = parts;
+    parts.channel.listen('sync', (id, message) => {
+      const outcome = textOf(message, 'outcome');
+      if (outcome !== undefined) parts.channel.answered(id, outcome);
+      else void this.#answerPeer(id, recordsOf.get(textOf(message, 'verb') ?? '')?.files ?? []);
+    });
   }
 
   wrap(handle: RequestHandler): RequestHandler {
@@ -77,24 +77,14 @@ export class DurableAnswers {
     };
   }
 
-  /** Returns false for a message that belongs to another component. */
-  receive(message: Message): boolean {
-    const [id, verb = '', outcome] = [syncCapability, 'verb', 'outcome'].map((name) => textOf(message, name));
-    if (id === undefined) return false;
-    if (outcome !== undefined) this.#waiting.get(id)?.(outcome);
-    else void this.#answerPeer(id, recordsOf.get(verb)?.files ?? []);
-    return true;
-  }
-
   async #await(verb: Verb, { kind, on, files }: Records, isForPeer: boolean): Promise<Result<void>> {
-    const { self, peer, canAskPeer } = this.#parts;
-    const id = randomUUID();
-    const asksPeer = (isForPeer || on === 'both nodes') && canAskPeer();
+    const { channel } = this.#parts;
+    const { self, peer } = channel;
+    const asksPeer = (isForPeer || on === 'both nodes') && channel.has(syncCapability);
     const outcomes = await Promise.all([
       isForPeer ? stored : withinMs(waitMs[kind], this.#here(files)),
-      asksPeer ? withinMs(waitMs[kind], this.#askPeer(id, verb)) : stored,
+      asksPeer ? channel.call<Outcome>(waitMs[kind], (id) => channel.send('sync', id, { verb })) : stored,
     ]);
-    this.#waiting.delete(id);
     const at = outcomes.findIndex((outcome) => outcome !== stored);
     if (at < 0) return success(undefined);
     return failure('change-not-stored', { node: at === 0 ? self : peer, reason: outcomes[at] ?? 'timeout' });
@@ -111,17 +101,7 @@ export class DurableAnswers {
       if (waitedMs >= waitMs.setting) return;
       await pause(pollMs, undefined, { ref: false });
     }
-    this.#send(id, { outcome: (await withinMs(waitMs.setting, this.#here(files))) ?? 'timeout' });
-  }
-
-  #askPeer(id: string, verb: Verb): Promise<Outcome> {
-    return new Promise((resolve) => {
-      this.#waiting.set(id, resolve);
-      this.#send(id, { verb });
-    });
-  }
-
-  #send(id: string, fields: Readonly<Record<string, string>>): void {
-    this.#parts.send(messageOf(historyMessageType, { [syncCapability]: id, ...fields }));
+    const outcome = (await withinMs(waitMs.setting, this.#here(files))) ?? 'timeout';
+    this.#parts.channel.send('sync', id, { outcome });
   }
 }

@@ -1,16 +1,9 @@
-/**
- * Carries the steps of a procedure to the peer, so that the command needs no ssh. The messages are encrypted
- * like those of the CIB, and bypass the node machine like those of the history. The transport repeats lost ones.
- */
-import { randomBytes, randomUUID } from 'node:crypto';
+/** Carries the steps of a procedure to the peer, encrypted, so that the command needs no ssh. */
+
+import { randomUUID } from 'node:crypto';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { failure, type Result } from '../../core/base/result.ts';
-import type { Authentication } from '../../core/config/configuration.ts';
-import { type NonceSequence, nextNonce } from '../../core/transport/auth/encryption.ts';
-import { unwrapStoreMessage, wrapStoreMessage } from '../../core/transport/auth/store-messages.ts';
-import { historyMessageType } from '../../core/transport/codec/history-message.ts';
-import { type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
-import { nodeHashes } from '../../io/system/hashes.ts';
+import { bytesOf, type Message } from '../../core/transport/codec/message.ts';
 import {
   type SetupAnswer,
   type SetupRequest,
@@ -24,6 +17,7 @@ import {
   stepRequestSchema,
   stepSerialCapability,
 } from '../../protocol/procedures.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { StepReplays, type StepStamp } from './step-replays.ts';
 
 export type RelayedRequest = SetupRequest | StepRequest;
@@ -50,12 +44,8 @@ export const namesFor = (request: RelayedRequest): typeof taskNames =>
   'table' in request ? taskNames : postgresqlNames;
 
 export interface RelayParts {
-  readonly self: () => { readonly name: string; readonly generation: number };
-  readonly peerName: string;
-  /** Undefined while the peer is not online. */
-  readonly peer: () => { readonly generation: number; readonly capabilities: readonly string[] } | undefined;
-  readonly authentication: () => Authentication;
-  readonly send: (message: Message) => void;
+  readonly channel: PeerChannel;
+  readonly ownGeneration: () => number;
   readonly perform: (request: RelayedRequest) => Promise<Result<SetupAnswer>>;
 }
 
@@ -76,74 +66,50 @@ const parseBody: JsonParser<Body> = jsonParser({
   anyOf: [{ required: ['request'] }, { required: ['answer'] }],
 });
 
-const pollMs = 500;
-
 export class SetupRelay {
   readonly #parts: RelayParts;
-  readonly #nonces: NonceSequence = { salt: randomBytes(16), counter: 0 };
-  readonly #waiting = new Map<string, (answer: Result<SetupAnswer>) => void>();
   readonly #replays = new StepReplays();
   readonly #sender = randomUUID();
   #serial = 0;
 
   constructor(parts: RelayParts) {
     this.#parts = parts;
+    parts.channel.listen('pgsetup', (_, message) => this.#receive(message));
   }
 
   async run(request: RelayedRequest): Promise<Result<SetupAnswer>> {
-    const { peer, peerName: node, perform } = this.#parts;
+    const { channel, perform } = this.#parts;
     if (request.onPeer !== true) return perform(request);
     const names = namesFor(request);
-    const asked = peer();
-    if (asked === undefined) return failure(names.unavailable, { node, state: 'offline' });
-    if (!asked.capabilities.includes(names.capability)) return failure(names.tooOld, { node });
-    const id = randomUUID();
+    const { peer: node, generation } = channel;
+    if (!channel.isOnline) return failure(names.unavailable, { node, state: 'offline' });
+    if (generation === undefined || !channel.has(names.capability)) return failure(names.tooOld, { node });
+    if (!channel.canSeal) return failure(names.weakKey);
     this.#serial += 1;
-    const stamp = { node, generation: asked.generation, sender: this.#sender, serial: this.#serial };
-    return new Promise((resolve) => {
-      let waitedMs = 0;
-      const finish = (answer: Result<SetupAnswer>): void => {
-        clearInterval(timer);
-        this.#waiting.delete(id);
-        resolve(answer);
-      };
-      const timer = setInterval(() => {
-        waitedMs += pollMs;
-        if (peer()?.generation !== asked.generation || waitedMs > stepTimeoutMs)
-          finish(failure(names.unavailable, { node, state: 'not answering' }));
-      }, pollMs).unref();
-      this.#waiting.set(id, finish);
-      if (!this.#send({ id, request, stamp })) finish(failure(names.weakKey));
-    });
+    const stamp = { node, generation, sender: this.#sender, serial: this.#serial };
+    const answer = await channel.call<Result<SetupAnswer>>(stepTimeoutMs, (id) => this.#send({ id, request, stamp }));
+    return answer ?? failure(names.unavailable, { node, state: 'not answering' });
   }
 
-  /** Returns false for a message that belongs to another component. */
-  receive(message: Message): boolean {
-    if (textOf(message, setupCapability) === undefined) return false;
-    const bytes = unwrapStoreMessage(message, this.#parts.authentication(), nodeHashes);
-    const parsed = parseBody(Buffer.from(bytes ?? []).toString());
-    if (!parsed.ok) return true;
+  #receive(message: Message): void {
+    const { channel, perform } = this.#parts;
+    const parsed = parseBody(Buffer.from(channel.unseal(bytesOf(message, 'data')) ?? []).toString());
+    if (!parsed.ok) return;
     const body = parsed.value;
-    if ('answer' in body) this.#waiting.get(body.id)?.(body.answer);
+    if ('answer' in body) channel.answered(body.id, body.answer);
     else if (this.#isNew(body.id, body.stamp))
-      void this.#parts.perform(body.request).then((answer) => this.#send({ id: body.id, answer }));
-    return true;
+      void perform(body.request).then((answer) => this.#send({ id: body.id, answer }));
   }
 
   #isNew(id: string, stamp: StepStamp | undefined): boolean {
-    const { self, peer } = this.#parts;
-    if (stamp === undefined)
-      return peer()?.capabilities.includes(stepSerialCapability) !== true && this.#replays.admitUnstamped(id);
-    return stamp.node === self().name && stamp.generation === self().generation && this.#replays.admit(stamp);
+    const { channel, ownGeneration } = this.#parts;
+    if (stamp === undefined) return !channel.has(stepSerialCapability) && this.#replays.admitUnstamped(id);
+    return stamp.node === channel.self && stamp.generation === ownGeneration() && this.#replays.admit(stamp);
   }
 
-  #send(body: Body): boolean {
-    const { authentication, send } = this.#parts;
-    const bytes = Buffer.from(JSON.stringify(body));
-    const wrapped = wrapStoreMessage(bytes, authentication(), nodeHashes, nextNonce(this.#nonces));
-    if (wrapped === undefined) return false;
-    const { fields } = messageOf(historyMessageType, { [setupCapability]: '1' });
-    send({ fields: [...fields, ...wrapped.fields.filter(({ name }) => name !== 't')] });
-    return true;
+  #send(body: Body): void {
+    const { channel } = this.#parts;
+    const data = channel.seal(Buffer.from(JSON.stringify(body)));
+    if (data !== undefined) channel.send('pgsetup', '1', { data });
   }
 }

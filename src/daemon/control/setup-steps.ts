@@ -1,9 +1,10 @@
 /** Has the agent host run the program `procedure-step` or `postgresql-setup` for one step, at the request of root on either node. */
+
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
-import type { Engine, EngineEvent } from '../../core/engine.ts';
+import type { Engine } from '../../core/engine.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import {
@@ -13,37 +14,24 @@ import {
   postgresqlSetupQueue,
   procedureQueuePrefix,
 } from '../../ports/agents.ts';
-import type { Clock } from '../../ports/clock.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { packedLengthMax, type SetupAnswer, stepTimeoutMs } from '../../protocol/postgresql-setup.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { namesFor, type RelayedRequest, SetupRelay } from './setup-relay.ts';
 
 interface SetupParts {
   readonly engine: Engine;
-  readonly clock: Pick<Clock, 'nowUs'>;
   readonly host: Pick<AgentHost, 'runHook'>;
   readonly directories: Directories;
   readonly crm?: object;
 }
 
-export function createSetupRelay(parts: SetupParts, feed: (event: EngineEvent) => void): SetupRelay {
-  const { engine, clock } = parts;
-  const dest = engine.node.options.peer;
-  return new SetupRelay({
-    self: () => ({ name: engine.node.options.self, generation: engine.node.generation }),
-    peerName: dest,
-    peer: () =>
-      engine.node.peer.presence === 'up'
-        ? {
-            generation: engine.node.peer.generation,
-            capabilities: engine.transport.peer?.capabilities.split(',') ?? [],
-          }
-        : undefined,
-    authentication: () => engine.transport.authentication,
-    send: (message) => feed({ to: 'transport', event: { type: 'send', nowUs: clock.nowUs(), message, dest } }),
+export const createSetupRelay = (parts: SetupParts, channel: PeerChannel): SetupRelay =>
+  new SetupRelay({
+    channel,
+    ownGeneration: () => parts.engine.node.generation,
     perform: (request) => perform(parts, request),
   });
-}
 
 async function perform(parts: SetupParts, request: RelayedRequest): Promise<Result<SetupAnswer>> {
   const names = namesFor(request);

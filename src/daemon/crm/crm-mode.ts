@@ -35,7 +35,7 @@ import type { NodeEvent } from '../../core/node/events.ts';
 import { keptForUnmanaged } from '../../core/node/groups/maintenance.ts';
 import { safeguardsOf } from '../../core/protection/last-protection.ts';
 import { protectionLoss } from '../../core/protection/protection-loss.ts';
-import type { Message } from '../../core/transport/codec/message.ts';
+import { storeMessageType } from '../../core/transport/auth/store-messages.ts';
 import type { PendingAttributes } from '../../io/files/pending-attributes.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
 import type { AgentHost } from '../../ports/agents.ts';
@@ -47,6 +47,7 @@ import type { LiveConfiguration } from '../configuration/live-configuration.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
 import type { Driver } from '../driver/driver.ts';
 import { nodeSettings } from '../engine-factory.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { withFencing } from './crm-fencing.ts';
 import { FailoverPlanCache } from './failover-plan-cache.ts';
 import { changesTowardsFencing, enablingChanges } from './fencing-when-ready.ts';
@@ -94,6 +95,7 @@ export interface CrmModeParts {
 /** The parts that exist only once the node has booted. */
 export interface RunningDaemonParts {
   readonly driver: Pick<Driver, 'feed'>;
+  readonly channel: Pick<PeerChannel, 'listen' | 'sendMessage'>;
   readonly host: Pick<AgentHost, 'reconfigure'>;
   readonly live: LiveConfiguration;
   readonly engine: Engine;
@@ -244,10 +246,10 @@ export class CrmMode {
   }
 
   /** Connects to the running node after it has booted. */
-  connect({ driver, host, live, engine, activity }: RunningDaemonParts): void {
-    const { planner, nowUs } = this.#parts;
-    this.#running = { driver, host, live, engine, activity };
-    this.#link = new StoreLink({ planner, engine, hashes: nodeHashes, driver, nowUs });
+  connect({ driver, channel, host, live, engine, activity }: RunningDaemonParts): void {
+    this.#running = { driver, channel, host, live, engine, activity };
+    this.#link = new StoreLink({ planner: this.#parts.planner, engine, hashes: nodeHashes, channel });
+    channel.listen(storeMessageType, (_, message) => this.#link?.fromPeer(message));
     this.#link.reportPairState();
     this.#stopRefreshing = activity.follow({ intervalMs: planRefreshIntervalMs, run: () => this.#refreshPlans() });
     this.#sentOrder = { table: live.configuration.crm?.stopOrder, kept: '' };
@@ -299,11 +301,6 @@ export class CrmMode {
     if (table === this.#sentOrder?.table && kept === this.#sentOrder.kept) return;
     this.#sentOrder = { table, kept };
     host.reconfigure({ stopOrder: withUnmanagedFlag(table, keys, true) });
-  }
-
-  /** Receives a message from the peer's configuration store. */
-  fromPeer(message: Message): void {
-    this.#link?.fromPeer(message);
   }
 
   #situation(): CrmQuestion | undefined {

@@ -8,6 +8,7 @@
  * daemon's pure logic, which takes events and returns effects. It has two state machines: the transport (packets and
  * keepalives) and the node machine (membership, fencing and resources).
  */
+
 import { randomBytes } from 'node:crypto';
 import type { Engine } from '../../core/engine.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -16,15 +17,14 @@ import type { Hashes } from '../../core/transport/auth/mac.ts';
 import { hasStrongSendingKey, unwrapStoreMessage, wrapStoreMessage } from '../../core/transport/auth/store-messages.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
 import type { PairState, Planner } from '../../ports/planner.ts';
-import type { Driver } from '../driver/driver.ts';
 import type { DriverJournal } from '../driver/driver-ports.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 
 export interface StoreLinkParts {
   readonly planner: Pick<Planner, 'setPairState' | 'fromPeer'>;
   readonly engine: Engine;
   readonly hashes: Hashes;
-  readonly driver: Pick<Driver, 'feed'>;
-  readonly nowUs: () => number;
+  readonly channel: Pick<PeerChannel, 'sendMessage'>;
   /** The salt for nonces, which must be unique to this process. Default: random. */
   readonly salt?: Uint8Array;
 }
@@ -65,11 +65,10 @@ export class StoreLink {
   }
 
   toPeer(body: Uint8Array): void {
-    const { engine, hashes, driver, nowUs } = this.#parts;
+    const { engine, hashes, channel } = this.#parts;
     const message = wrapStoreMessage(body, engine.transport.authentication, hashes, nextNonce(this.#nonces));
     // Nothing is sent if the sending key in authkeys is too weak to encrypt with.
-    if (message === undefined) return;
-    driver.feed({ to: 'transport', event: { type: 'send', nowUs: nowUs(), message, dest: engine.node.options.peer } });
+    if (message !== undefined) channel.sendMessage(message);
   }
 
   fromPeer(message: Message): void {

@@ -2,6 +2,7 @@
  * Remembers this node's failed starts and drills until it has succeeded with the resource, or until a cleanup. Unlike
  * fail counts, the records outlast a timeout and a reboot, and only the status reads them.
  */
+
 import { publicText } from '../../core/base/public-text.ts';
 import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
@@ -17,12 +18,14 @@ import type { VerbArguments } from '../../protocol/schemas.ts';
 import type { EarlierFailure } from '../../protocol/status.ts';
 import type { Activity } from '../activity.ts';
 import type { DriverJournal } from '../driver/driver-ports.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { CoalescingWriter } from '../state/coalescing-writer.ts';
-import { FailureExchange, repeatMs, topicField } from './exchange.ts';
+import { FailureExchange, repeatMs } from './exchange.ts';
 import { type FailureRecord, isOver, parseRecords, recordsFile, recordsMax, resourceOf } from './records.ts';
 import { type RepairParts, repairAuthor, watchRepairs } from './repairs.ts';
 
 export interface EarlierFailuresParts extends RepairParts {
+  readonly channel: PeerChannel;
   /** It must not share its queue of writes with the records for which a failover waits. */
   readonly disk: Pick<Disk, 'read' | 'write'>;
   readonly activity: Activity;
@@ -49,6 +52,7 @@ export class EarlierFailures {
     this.#parts = parts;
     this.#exchange = new FailureExchange(parts);
     this.#writer = new CoalescingWriter((name, bytes, done) => void parts.disk.write(name, bytes).then(done));
+    parts.channel.listen('failures', (topic, message) => this.#receive(topic, message));
   }
 
   /** A damaged file counts as empty. */
@@ -109,16 +113,14 @@ export class EarlierFailures {
     const { self, peer } = this.#parts.engine.node.options;
     for (const { node, resource, result } of results)
       if (node === self) this.#onDrill(resource, result);
-      else if (node === peer) this.#exchange.send('drill', { resource, result });
+      else if (node === peer) this.#parts.channel.notify('failures', 'drill', { resource, result });
   }
 
-  /** Returns false for a message that belongs to another component. */
-  receive(message: Message): boolean {
-    const [topic, resource, result] = [topicField, 'resource', 'result'].map((name) => textOf(message, name));
+  #receive(topic: string, message: Message): void {
+    const [resource = '', result = ''] = ['resource', 'result'].map((name) => textOf(message, name));
     if (topic === 'list' && this.#exchange.receiveList(message)) this.#parts.activity.noteChange();
-    else if (topic === 'drill') this.#onDrill(resource ?? '', result ?? '');
-    else if (topic === 'cleanup') this.#onPeersCleanup(resource ?? '');
-    return topic !== undefined;
+    else if (topic === 'drill') this.#onDrill(resource, result);
+    else if (topic === 'cleanup') this.#onPeersCleanup(resource);
   }
 
   #onLog({ code, fields }: Problem): void {
@@ -132,7 +134,7 @@ export class EarlierFailures {
       this.#drop(({ group }) => this.#isNamed(group, resource));
       // In crm mode, the core forwards the cleanup.
       if (node.crm === undefined && fields['who'] !== node.options.peer)
-        setImmediate(() => this.#exchange.send('cleanup', { resource }));
+        setImmediate(() => this.#parts.channel.notify('failures', 'cleanup', { resource }));
     }
   }
 

@@ -1,13 +1,17 @@
 /** Lets this node try a failed resource again when its readiness blocker ends, which is the sign of a repair. */
 import { usPerMs, usPerSecond } from '../../core/base/types.ts';
 import { crmResource } from '../../core/config/crm-configuration.ts';
+import type { Engine } from '../../core/engine.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { NodeReadiness } from '../../protocol/readiness.ts';
-import type { ExchangeParts } from './exchange.ts';
+import type { Driver } from '../driver/driver.ts';
 
-export interface RepairParts extends ExchangeParts {
+export interface RepairParts {
+  readonly engine: Engine;
+  readonly driver: () => Pick<Driver, 'command'>;
+  readonly nowUs: () => number;
   readonly readiness: () => readonly NodeReadiness[];
 }
 

@@ -18,7 +18,7 @@ import type { Log } from '../../ports/log.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
 import { healthCapability } from '../../protocol/health-failover.ts';
 import type { Activity } from '../activity.ts';
-import type { Driver } from '../driver/driver.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import { sickHostProblem } from '../status/model-sickness.ts';
 import { FailoverSetting } from './failover-setting.ts';
@@ -27,7 +27,7 @@ import { ReliefDecision } from './relief.ts';
 
 export interface HostWatchParts {
   readonly engine: Pick<Engine, 'node' | 'transport'>;
-  readonly driver: Pick<Driver, 'command'>;
+  readonly channel: PeerChannel;
   readonly activity: Activity;
   readonly disk: Disk;
   readonly clock: Pick<Clock, 'nowUs'>;
@@ -117,8 +117,6 @@ export class HostWatch {
   }
 
   #publish(name: string, value: string | undefined): void {
-    const { engine, driver } = this.#parts;
-    if (this.#stop === undefined || engine.node.attributes.hidden.get(name) === value) return;
-    void driver.command({ verb: 'attribute', name, isHidden: true, ...(value !== undefined && { value }) }, 'a check');
+    if (this.#stop !== undefined) this.#parts.channel.publish(name, value);
   }
 }

@@ -15,14 +15,13 @@ import { byTime, type HistoryEvent } from '../../core/journal/history/event.ts';
 import { Folding } from '../../core/journal/history/folding.ts';
 import type { StepSink } from '../../core/journal/recording/step-writer.ts';
 import { isStep } from '../../core/journal/records.ts';
-import { historyCapability } from '../../core/transport/codec/history-message.ts';
-import type { Message } from '../../core/transport/codec/message.ts';
+import { historyCapability, historyMessageType } from '../../core/transport/codec/history-message.ts';
 import { type HistoryPage, readHistoryPage } from '../../io/journal/history-files.ts';
 import { type HistoryStore, openHistoryStore } from '../../io/journal/history-store.ts';
 import { maskMessage } from '../../io/log/masked-message.ts';
 import { describe, describeLine } from '../../messages/catalogue.ts';
 import type { Log } from '../../ports/log.ts';
-import type { Driver } from '../driver/driver.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import { LastDrill } from '../state/last-drill.ts';
 import { createLostCommits, type LostCommits } from '../state/lost-commits.ts';
@@ -70,6 +69,7 @@ export class EventHistory {
   readonly #queue: Noted[] = [];
   readonly #activityListeners = new Set<() => void>();
   #engine: Engine | undefined;
+  #channel: PeerChannel | undefined;
   #exchange: HistoryExchange | undefined;
   #storeTimer: NodeJS.Timeout | undefined;
   #foldTimer: NodeJS.Timeout | undefined;
@@ -119,30 +119,23 @@ export class EventHistory {
   }
 
   /** Begins the exchange with the peer. */
-  connect(engine: Engine, driver: Pick<Driver, 'feed'>): void {
-    const { peer } = engine.node.options;
+  connect(engine: Engine, channel: PeerChannel): void {
     this.#engine = engine;
+    this.#channel = channel;
     this.#exchange = new HistoryExchange({
       own: this.#own,
       copies: this.#copies,
-      peer,
+      peer: channel.peer,
       lastDrill: this.lastDrill,
-      hasSerialLink: (engine.transport.options.serialLinks?.length ?? 0) > 0,
-      send: (message) =>
-        driver.feed({ to: 'transport', event: { type: 'send', nowUs: this.#options.nowUs(), message, dest: peer } }),
+      hasSerialLink: channel.hasSerialLink,
+      send: (message) => channel.sendMessage(message),
     });
+    channel.listen(historyMessageType, (_, message) => this.#exchange?.receive(message));
   }
 
   /** Called after each step of the core, to notice that the peer has come or gone. */
   afterStep(): void {
-    if (this.#engine === undefined) return;
-    const { node, transport } = this.#engine;
-    const isReader = node.peer.presence === 'up' && transport.peer?.capabilities.includes(historyCapability) === true;
-    this.#exchange?.setPeer(isReader ? node.peer.generation : undefined);
-  }
-
-  fromPeer(message: Message): void {
-    this.#exchange?.receive(message);
+    this.#exchange?.setPeer(this.#channel?.has(historyCapability) ? this.#channel.generation : undefined);
   }
 
   /** Returns the newest events of both nodes, oldest first. */

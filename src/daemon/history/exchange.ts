@@ -10,7 +10,7 @@
  */
 import { type HistoryEvent, parseHistoryEvent } from '../../core/journal/history/event.ts';
 import { historyMessageType } from '../../core/transport/codec/history-message.ts';
-import { type Message, textOf } from '../../core/transport/codec/message.ts';
+import { type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
 import type { HistoryStore } from '../../io/journal/history-store.ts';
 import type { LastDrill } from '../state/last-drill.ts';
 
@@ -20,7 +20,6 @@ export interface ExchangeParts {
   readonly peer: string;
   readonly lastDrill?: Pick<LastDrill, 'encoded' | 'fromPeer'>;
   readonly send: (message: Message) => void;
-  /** Every message also travels on the serial links, where it must leave room for the keepalives. */
   readonly hasSerialLink: boolean;
 }
 
@@ -120,8 +119,7 @@ export class HistoryExchange {
   }
 
   #send(values: Readonly<Record<string, string>>): void {
-    const fields = Object.entries({ t: historyMessageType, ...values }).map(([name, value]) => ({ name, value }));
-    this.#parts.send({ fields });
+    this.#parts.send(messageOf(historyMessageType, values));
   }
 }
 

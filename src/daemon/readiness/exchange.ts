@@ -1,25 +1,15 @@
 /**
  * Exchanges the readiness reports with the peer. Each message names the reports that its sender has, so a report travels
- * only when it has changed or was lost. The messages bypass the node machine, and so cannot influence a takeover.
- * A program's output travels only encrypted.
+ * only when it has changed or was lost. A program's output travels only encrypted.
  */
-import { createHash, randomBytes } from 'node:crypto';
+
+import { createHash } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
-import type { Authentication } from '../../core/config/configuration.ts';
 import { findingLevels } from '../../core/findings/report.ts';
-import { type NonceSequence, nextNonce } from '../../core/transport/auth/encryption.ts';
-import { hasStrongSendingKey, unwrapStoreMessage, wrapStoreMessage } from '../../core/transport/auth/store-messages.ts';
-import { historyMessageType } from '../../core/transport/codec/history-message.ts';
-import { bytesOf, type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
-import { nodeHashes } from '../../io/system/hashes.ts';
-import {
-  type Acceptance,
-  acceptanceSchema,
-  readinessCapability,
-  sealedCapability,
-  withoutOutput,
-} from '../../protocol/readiness.ts';
+import { bytesOf, type Message } from '../../core/transport/codec/message.ts';
+import { type Acceptance, acceptanceSchema, sealedCapability, withoutOutput } from '../../protocol/readiness.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import type { Report } from './own-report.ts';
 
 /** A command's request that both nodes check at once. */
@@ -34,12 +24,6 @@ export interface Progress {
   readonly done?: { readonly id: string; readonly isComplete: boolean } | undefined;
   /** The digest of the receiver's `forPeer` that the sender's last run has used. */
   readonly basis?: string | undefined;
-}
-
-export interface ExchangeParts {
-  readonly send: (message: Message) => void;
-  readonly authentication: () => Authentication;
-  readonly canPeerDecrypt: () => boolean;
 }
 
 interface Body extends Progress {
@@ -98,14 +82,13 @@ export const digestOf = (value: object = {}): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('base64url').slice(0, 16);
 
 export class ReportExchange {
-  readonly #parts: ExchangeParts;
-  readonly #nonces: NonceSequence = { salt: randomBytes(16), counter: 0 };
+  readonly #channel: PeerChannel;
   #received: Body | undefined;
   #copy: { readonly digest: string; readonly report: Report } | undefined;
   #sent = '';
 
-  constructor(parts: ExchangeParts) {
-    this.#parts = parts;
+  constructor(channel: PeerChannel) {
+    this.#channel = channel;
   }
 
   get report(): Report | undefined {
@@ -119,36 +102,26 @@ export class ReportExchange {
 
   /** Sends a message if the previous one said something else, or if `repeats` is set. */
   announce(complete: Report | undefined, progress: Progress, repeats: boolean): void {
-    const { send, authentication, canPeerDecrypt } = this.#parts;
-    const isSealed = canPeerDecrypt() && hasStrongSendingKey(authentication());
+    const channel = this.#channel;
+    const isSealed = channel.has(sealedCapability) && channel.canSeal;
     const report = isSealed ? complete : complete && { ...complete, findings: complete.findings.map(withoutOutput) };
     const head = { ...progress, own: digestOf(report), copy: this.#copy?.digest ?? digestOf() };
     if (!repeats && this.#sent === JSON.stringify(head)) return;
     this.#sent = JSON.stringify(head);
-    const { fields } = messageOf(historyMessageType, { [readinessCapability]: '1' });
     const value = deflateRawSync(
       JSON.stringify({ ...head, report: this.#received?.copy === head.own ? undefined : report }),
     );
-    const wrapped = isSealed && wrapStoreMessage(value, authentication(), nodeHashes, nextNonce(this.#nonces));
-    const field = wrapped ? { name: sealedCapability, value: bytesOf(wrapped, 'data')! } : { name: 'data', value };
-    send({ fields: [...fields, field] });
+    const sealed = isSealed && channel.seal(value);
+    channel.send('readiness', '1', sealed ? { sealed } : { data: value });
   }
 
-  /** Returns false for a message that belongs to another component. */
-  receive(message: Message): boolean {
-    if (textOf(message, readinessCapability) === undefined) return false;
-    const sealed = bytesOf(message, sealedCapability);
-    const body = decode(
-      sealed === undefined
-        ? bytesOf(message, 'data')
-        : unwrapStoreMessage({ fields: [{ name: 'data', value: sealed }] }, this.#parts.authentication(), nodeHashes),
-    );
-    if (body === undefined) return true;
+  receive(message: Message): void {
+    const body = decode(this.#channel.unseal(bytesOf(message, 'sealed')) ?? bytesOf(message, 'data'));
+    if (body === undefined) return;
     // A peer that has dropped its copy needs the report again.
     if (body.copy === digestOf() && this.#received?.copy !== body.copy) this.#sent = '';
     this.#received = body;
     if (body.report !== undefined) this.#copy = { digest: body.own, report: body.report };
-    return true;
   }
 }
 

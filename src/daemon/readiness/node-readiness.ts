@@ -1,29 +1,24 @@
 /** Connects the readiness checks to the running daemon. */
+
 import { mkdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { usPerMs } from '../../core/base/types.ts';
-import type { EngineEvent } from '../../core/engine.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { ClusterResource } from '../../protocol/cluster-model.ts';
 import type { StepRequest } from '../../protocol/procedures.ts';
-import {
-  type CheckOutcomes,
-  type CheckRequest,
-  comparedFolder,
-  readinessCapability,
-  sealedCapability,
-} from '../../protocol/readiness.ts';
+import { type CheckOutcomes, type CheckRequest, comparedFolder } from '../../protocol/readiness.ts';
 import type { Activity } from '../activity.ts';
 import type { NodeParts } from '../node-parts.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { CheckProgram } from './check-program.ts';
 import { Readiness, type RunInputs } from './readiness.ts';
 import { describeResources, digestKeysOf, localAddresses } from './request.ts';
 
 export interface ReadinessLinks {
   readonly activity: Activity;
-  readonly feed: (event: EngineEvent) => void;
+  readonly channel: PeerChannel;
   readonly resources: () => readonly ClusterResource[];
   readonly performStep: (request: StepRequest) => Promise<unknown>;
 }
@@ -32,7 +27,10 @@ export interface ReadinessLinks {
 const copiesMax = 2;
 const rehearsalPauseMs = { min: 60_000, max: 3_600_000 };
 
-export function nodeReadiness(parts: NodeParts, { activity, feed, resources, performStep }: ReadinessLinks): Readiness {
+export function nodeReadiness(
+  parts: NodeParts,
+  { activity, channel, resources, performStep }: ReadinessLinks,
+): Readiness {
   const { engine, clock, directories, host } = parts;
   const { self, peer } = engine.node.options;
   const program = new CheckProgram(host, directories.runDir, () => readiness.noteChange());
@@ -78,19 +76,11 @@ export function nodeReadiness(parts: NodeParts, { activity, feed, resources, per
     return outcomes;
   };
   const readiness = new Readiness({
-    self,
-    peerName: peer,
-    peerGeneration: () =>
-      engine.node.peer.presence === 'up' && engine.transport.peer?.capabilities.split(',').includes(readinessCapability)
-        ? engine.node.peer.generation
-        : undefined,
+    channel,
     placement: () => placementOf(engine.node),
     run: (inputs) => run(inputs).catch(({ message }: Error) => ({ program: { error: message } })),
     endProgram: () => program.close(),
     watchAgents: (changed) => watchFolder(join(directories.runDir, comparedFolder), changed),
-    send: (message) => feed({ to: 'transport', event: { type: 'send', nowUs: clock.nowUs(), message, dest: peer } }),
-    authentication: () => engine.transport.authentication,
-    canPeerDecrypt: () => engine.transport.peer?.capabilities.split(',').includes(sealedCapability) === true,
     mask: parts.maskOutput ?? String,
     nowMs: () => clock.nowUs() / usPerMs,
     activity,

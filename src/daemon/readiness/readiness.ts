@@ -1,8 +1,8 @@
 /** Decides when this node runs its readiness checks, and keeps the results of both nodes for the status. */
+
 import { randomUUID } from 'node:crypto';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { compareText } from '../../core/base/types.ts';
-import type { Message } from '../../core/transport/codec/message.ts';
 import type { Log } from '../../ports/log.ts';
 import type {
   Acceptance,
@@ -11,19 +11,17 @@ import type {
   NodeReadiness,
   ReadinessAnswer,
 } from '../../protocol/readiness.ts';
-import { readinessWaitMs } from '../../protocol/readiness.ts';
+import { readinessCapability, readinessWaitMs } from '../../protocol/readiness.ts';
 import type { Activity } from '../activity.ts';
-import { digestOf, type ExchangeParts, type Order, type Progress, ReportExchange, sendable } from './exchange.ts';
+import type { PeerChannel } from '../peer/channel.ts';
+import { digestOf, type Order, type Progress, ReportExchange, sendable } from './exchange.ts';
 import { logChanges } from './findings-log.ts';
 import { OwnReport, type Report } from './own-report.ts';
 
 export type RunInputs = Pick<CheckRequest, 'isRequested' | 'acceptance' | 'memories' | 'fromPeer'>;
 
-export interface ReadinessParts extends ExchangeParts {
-  readonly self: string;
-  readonly peerName: string;
-  /** Returns undefined unless the peer is online and exchanges reports. */
-  readonly peerGeneration: () => number | undefined;
+export interface ReadinessParts {
+  readonly channel: PeerChannel;
   /** Returns a text that changes when a resource changes, starts or stops, or undefined while no program can run. */
   readonly placement: () => string | undefined;
   readonly run: (inputs: RunInputs) => Promise<CheckOutcomes>;
@@ -63,6 +61,11 @@ export class Readiness {
   constructor(parts: ReadinessParts) {
     this.#parts = parts;
     this.#own = new OwnReport(parts.mask);
+    parts.channel.listen('readiness', (_, message) => {
+      this.#exchange()?.receive(message);
+      // The driver is in the middle of a step.
+      setImmediate(() => this.#advance());
+    });
   }
 
   begin(): void {
@@ -90,7 +93,7 @@ export class Readiness {
   }
 
   get nodes(): NodeReadiness[] {
-    const { self, peerName } = this.#parts;
+    const { self, peer } = this.#parts.channel;
     const theirs = this.#exchange()?.report;
     const differences = theirs === undefined ? [] : this.#differences;
     const of = (node: string, report: Report | undefined): NodeReadiness[] =>
@@ -103,17 +106,7 @@ export class Readiness {
               findings: [...report.findings.filter((one) => !one.differences), ...differences],
             },
           ];
-    return [...of(self, this.#report), ...of(peerName, theirs)].sort((left, right) =>
-      compareText(left.node, right.node),
-    );
-  }
-
-  /** Returns false for a message that belongs to another component. */
-  receive(message: Message): boolean {
-    if (this.#exchange()?.receive(message) !== true) return false;
-    // The driver is in the middle of a step.
-    setImmediate(() => this.#advance());
-    return true;
+    return [...of(self, this.#report), ...of(peer, theirs)].sort((left, right) => compareText(left.node, right.node));
   }
 
   /** Checks both nodes now, and waits until each has also seen the other's result. */
@@ -137,7 +130,7 @@ export class Readiness {
   }
 
   async accept(acceptance: Acceptance): Promise<Result<ReadinessAnswer>> {
-    if (this.#exchange() === undefined) return failure('readiness-needs-peer', { node: this.#parts.peerName });
+    if (this.#exchange() === undefined) return failure('readiness-needs-peer', { node: this.#parts.channel.peer });
     return this.check(readinessWaitMs, acceptance);
   }
 
@@ -158,9 +151,10 @@ export class Readiness {
   }
 
   #exchange(): ReportExchange | undefined {
-    const generation = this.#parts.peerGeneration();
+    const { channel } = this.#parts;
+    const generation = channel.has(readinessCapability) ? channel.generation : undefined;
     if (generation !== this.#peer?.generation)
-      this.#peer = generation === undefined ? undefined : { generation, exchange: new ReportExchange(this.#parts) };
+      this.#peer = generation === undefined ? undefined : { generation, exchange: new ReportExchange(channel) };
     return this.#peer?.exchange;
   }
 
@@ -172,7 +166,7 @@ export class Readiness {
       this.#differences = this.#report?.findings.filter(({ differences }) => differences) ?? [];
     const { nodes } = this;
     if (digestOf(nodes) !== digestOf(this.#logged)) activity.noteChange();
-    logChanges(log, this.#parts.self, this.#logged, nodes);
+    logChanges(log, this.#parts.channel.self, this.#logged, nodes);
     this.#logged = nodes;
     const text = placement();
     if (text !== this.#placement.text) {

@@ -1,12 +1,10 @@
 /** Runs the monitor of the requests, and performs the jobs of `pairbeat request` and of the drill on either node. */
-import { randomUUID } from 'node:crypto';
+
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import { addressed, isLoopback } from '../../core/network/client-request.ts';
-import { historyMessageType } from '../../core/transport/codec/history-message.ts';
-import { type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
 import { sendRequest } from '../../io/requests/send.ts';
 import type { Clock } from '../../ports/clock.ts';
 import {
@@ -19,7 +17,7 @@ import {
   type ServiceHealth,
 } from '../../protocol/requests.ts';
 import type { Activity } from '../activity.ts';
-import type { Driver } from '../driver/driver.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { examine } from './examine.ts';
 import { LateRequests } from './late-requests.ts';
 import { type MonitorParts, presentRequest, RequestMonitor } from './monitor.ts';
@@ -28,8 +26,8 @@ import { addressesIn, addressesOf, servicesOf } from './services.ts';
 import { RequestSetting, type SettingParts } from './setting.ts';
 
 export interface RequestsParts extends Pick<MonitorParts, 'model' | 'crm' | 'programs' | 'setChecks' | 'log'> {
-  readonly engine: Pick<Engine, 'node' | 'transport'>;
-  readonly driver: Pick<Driver, 'feed' | 'command'>;
+  readonly engine: Pick<Engine, 'node'>;
+  readonly channel: PeerChannel;
   readonly clock: Pick<Clock, 'nowUs'>;
   readonly activity: Activity;
   readonly disk: SettingParts['disk'];
@@ -44,7 +42,6 @@ const parseBody: JsonParser<Body> = jsonParser({
   anyOf: [{ required: ['job'] }, { required: ['answer'] }],
 });
 
-const waitingMax = 64;
 const servicesMax = 32;
 const notSent = (reason: string): Result<never> => failure('request-not-sent', { reason });
 
@@ -53,21 +50,17 @@ export class Requests {
   readonly setting: RequestSetting;
   readonly monitor: RequestMonitor;
   readonly #late: LateRequests;
-  readonly #waiting = new Map<string, (answer: Result<ClientAnswer>) => void>();
   #stop: (() => void) | undefined;
 
   constructor(parts: RequestsParts) {
     this.#parts = parts;
-    const { engine, driver, clock } = parts;
+    const { engine, channel, clock } = parts;
     const publish = (name: string, value: string | undefined): void => {
-      if (this.#stop === undefined || engine.node.attributes.hidden.get(name) === value) return;
-      void driver.command(
-        { verb: 'attribute', name, isHidden: true, ...(value !== undefined && { value }) },
-        'a check',
-      );
+      if (this.#stop !== undefined) channel.publish(name, value);
     };
     const shared = { ...parts, publish, node: () => engine.node };
-    this.setting = new RequestSetting({ ...shared, hasPeer: () => this.#hasPeer() });
+    this.setting = new RequestSetting({ ...shared, hasPeer: () => channel.has(requestsCapability) });
+    channel.listen('requests', (text) => this.#receive(text));
     this.monitor = new RequestMonitor({ ...shared, nowMs: () => clock.nowUs() / 1000 });
     this.#late = new LateRequests({ ...shared, setting: this.setting, nowMs: () => clock.nowUs() / 1000 });
   }
@@ -95,37 +88,24 @@ export class Requests {
   }
 
   async ask({ node, job }: AskAsClient): Promise<Result<ClientAnswer>> {
-    const { self, peer } = this.#parts.engine.node.options;
+    const { channel } = this.#parts;
+    const { self, peer } = channel;
     if (node === undefined || node === self) return this.#perform(job);
-    if (node !== peer || !this.#hasPeer()) return notSent(`${node} is offline, or runs an earlier release`);
-    // Every message also travels on the serial links, where it must leave room for the keepalives.
-    const isSerial = (this.#parts.engine.transport.options.serialLinks?.length ?? 0) > 0;
-    if (isSerial && job.kind === 'send') return notSent(`the pair has a serial link, so run the command on ${peer}`);
-    if (this.#waiting.size >= waitingMax) return notSent(`${peer} does not answer`);
-    const id = randomUUID();
-    return new Promise((resolve) => {
-      const finish = (answer: Result<ClientAnswer>): void => {
-        clearTimeout(timer);
-        this.#waiting.delete(id);
-        resolve(answer);
-      };
-      const waitMs = job.kind === 'send' ? 8000 : requestsWaitMs;
-      const timer = setTimeout(() => finish(notSent(`${peer} does not answer`)), waitMs).unref();
-      this.#waiting.set(id, finish);
-      this.#send({ id, job });
-    });
+    if (node !== peer || !channel.has(requestsCapability))
+      return notSent(`${node} is offline, or runs an earlier release`);
+    if (channel.hasSerialLink && job.kind === 'send')
+      return notSent(`the pair has a serial link, so run the command on ${peer}`);
+    const waitMs = job.kind === 'send' ? 8000 : requestsWaitMs;
+    const answer = await channel.call<Result<ClientAnswer>>(waitMs, (id) => this.#send({ id, job }));
+    return answer ?? notSent(`${peer} does not answer`);
   }
 
-  /** Returns false for a message that belongs to another component. */
-  receive(message: Message): boolean {
-    const text = textOf(message, requestsCapability);
-    if (text === undefined) return false;
+  #receive(text: string): void {
     const parsed = parseBody(text);
-    if (!parsed.ok) return true;
+    if (!parsed.ok) return;
     const body = parsed.value;
-    if ('answer' in body) this.#waiting.get(body.id)?.(body.answer);
+    if ('answer' in body) this.#parts.channel.answered(body.id, body.answer);
     else void this.#perform(body.job).then((answer) => this.#send({ id: body.id, answer }));
-    return true;
   }
 
   async #perform(job: ClientJob): Promise<Result<ClientAnswer>> {
@@ -177,17 +157,7 @@ export class Requests {
     return (await Promise.all(subjects.slice(0, servicesMax).map((subject) => examine(programs, subject)))).flat();
   }
 
-  #hasPeer(): boolean {
-    const { node, transport } = this.#parts.engine;
-    return node.peer.presence === 'up' && transport.peer?.capabilities.split(',').includes(requestsCapability) === true;
-  }
-
   #send(body: Body): void {
-    const { driver, clock, engine } = this.#parts;
-    const message = messageOf(historyMessageType, { [requestsCapability]: JSON.stringify(body) });
-    driver.feed({
-      to: 'transport',
-      event: { type: 'send', nowUs: clock.nowUs(), message, dest: engine.node.options.peer },
-    });
+    this.#parts.channel.send('requests', JSON.stringify(body));
   }
 }

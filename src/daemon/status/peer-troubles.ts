@@ -1,19 +1,15 @@
 /**
  * Tells the peer the troubles that only this node can see, such as its alarms, so that both reach the same verdict.
- * Nothing is sent while there are none. The messages are for the status alone, and bypass the node machine.
- *
- * They have the type of the messages between the configuration stores, but another field. An earlier release drops such
- * a message silently, whereas it would pass an unknown type to the hooks in rc.d.
+ * Nothing is sent while there are none.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import { storeMessageType } from '../../core/transport/auth/store-messages.ts';
-import { type Message, textOf } from '../../core/transport/codec/message.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Activity } from '../activity.ts';
-import type { Driver } from '../driver/driver.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { guardedReport } from '../reporting-guard.ts';
 
 /** A trouble of one node, in words, because the other node may run a release that does not know its code. */
@@ -30,14 +26,13 @@ export const clauseOf = ({ text }: NodeTrouble): string => text.replace(/\.$/, '
 
 export interface PeerTroublesParts {
   readonly engine: { readonly node: NodeState };
-  readonly driver: Pick<Driver, 'feed'>;
+  readonly channel: PeerChannel;
   readonly own: () => readonly NodeTrouble[];
   readonly activity: Activity;
   readonly nowUs: () => number;
   readonly log: Log;
 }
 
-const fieldName = 'troubles';
 const checkIntervalMs = 1000;
 /** A few troubles have no event, such as a certificate that nears its end, or a monitor that takes too long. */
 const idleIntervalMs = 10_000;
@@ -72,6 +67,7 @@ export class PeerTroubles {
 
   constructor(parts: PeerTroublesParts) {
     this.#parts = parts;
+    parts.channel.listen('troubles', (body) => this.#receive(body));
   }
 
   begin(): void {
@@ -89,36 +85,26 @@ export class PeerTroubles {
 
   /** The troubles that the peer currently reports. */
   get list(): readonly NodeTrouble[] {
-    const isUp = this.#parts.engine.node.peer.presence === 'up';
-    return isUp && this.#isCurrent(this.#received, 3 * repeatMs) ? this.#received.content : [];
+    return this.#parts.channel.isOnline && this.#isCurrent(this.#received, 3 * repeatMs) ? this.#received.content : [];
   }
 
-  /** Returns false if the message is meant for the configuration store. */
-  receive(message: Message): boolean {
-    const body = textOf(message, fieldName);
-    if (body === undefined) return false;
+  #receive(body: string): void {
     const troubles = parseTroubles(Buffer.from(body, 'base64').toString());
-    if (!troubles.ok) return true;
+    if (!troubles.ok) return;
     if (!isDeepStrictEqual(troubles.value, this.list)) this.#parts.activity.noteChange();
     this.#received = this.#stamped(troubles.value);
-    return true;
   }
 
   #send(): void {
-    const { engine, driver, own, nowUs } = this.#parts;
-    const { peer, options } = engine.node;
-    if (peer.presence !== 'up' || peer.product !== 'pairbeat') return;
+    const { channel, own } = this.#parts;
+    if (channel.generation === undefined) return;
     const troubles = own().slice(0, troublesMax);
     const content = JSON.stringify(troubles.map((one) => ({ ...one, text: one.text.slice(0, textLengthMax) })));
     const isRecent = this.#isCurrent(this.#sent, repeatMs - checkIntervalMs);
     if (content !== this.#sent.content) this.#parts.activity.noteChange();
     else if (troubles.length === 0 || isRecent) return;
     this.#sent = this.#stamped(content);
-    const fields = [
-      { name: 't', value: storeMessageType },
-      { name: fieldName, value: Buffer.from(content).toString('base64') },
-    ];
-    driver.feed({ to: 'transport', event: { type: 'send', nowUs: nowUs(), message: { fields }, dest: options.peer } });
+    channel.send('troubles', Buffer.from(content).toString('base64'));
   }
 
   #stamped<Content>(content: Content): Exchanged<Content> {

@@ -7,15 +7,14 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { Engine } from '../../core/engine.ts';
-import type { Message } from '../../core/transport/codec/message.ts';
 import type { AgentDirectories } from '../../io/agents/script-lookup.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Outlook } from '../../ports/outlook.ts';
 import type { EarlierFailure } from '../../protocol/status.ts';
 import type { Activity } from '../activity.ts';
 import type { ContactWatch } from '../contact/contact-watch.ts';
-import type { Driver } from '../driver/driver.ts';
 import type { EarlierFailures } from '../failures/earlier-failures.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { findMissingScripts } from './missing-scripts.ts';
 import { ownTroubles } from './own-troubles.ts';
 import { type NodeTrouble, PeerTroubles } from './peer-troubles.ts';
@@ -23,7 +22,7 @@ import { type WitnessTroubles, WitnessWatch, type WitnessWatchParts } from './wi
 
 export interface TroubleWatchParts extends WitnessWatchParts {
   readonly engine: Engine;
-  readonly driver: Pick<Driver, 'feed'>;
+  readonly channel: PeerChannel;
   readonly alarms: () => readonly Problem[];
   readonly crm: { readonly outlook: Outlook | undefined } | undefined;
   readonly contact?: ContactWatch;
@@ -78,11 +77,6 @@ export class TroubleWatch {
     this.#witness.close();
     this.#parts.contact?.close();
     this.#parts.failures?.close();
-  }
-
-  /** Returns false if the peer's message is meant for the configuration store. */
-  receive(message: Message): boolean {
-    return this.#peer.receive(message) || this.#parts.failures?.receive(message) === true;
   }
 
   get troubles(): Troubles {

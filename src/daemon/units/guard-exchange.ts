@@ -3,9 +3,7 @@
  * setting and adopts a newer one, so a peer that was offline, upgraded later or replaced needs no command.
  */
 import { failure, type Result, success } from '../../core/base/result.ts';
-import { historyMessageType } from '../../core/transport/codec/history-message.ts';
-import { type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
-import { type UnitGuardAnswer, unitGuardCapability, unitGuardWaitMs } from '../../protocol/unit-guard.ts';
+import { type UnitGuardAnswer, unitGuardWaitMs } from '../../protocol/unit-guard.ts';
 import { rankOf } from './guard-request.ts';
 import type { GuardUpdates } from './guard-updates.ts';
 
@@ -15,7 +13,7 @@ export interface GuardExchangeParts {
   readonly peerName: string;
   /** Returns undefined while the peer is not online. */
   readonly peer: () => { readonly generation: number; readonly hasGuard: boolean } | undefined;
-  readonly send: (message: Message) => void;
+  readonly send: (text: string) => void;
 }
 
 const pollMs = 50;
@@ -37,7 +35,7 @@ export class GuardExchange {
     const text = `${updates.setting.serial} ${updates.setting.isOn ? 'on' : 'off'} ${updates.progress.kind}`;
     if (this.#sent === `${peer.generation} ${text}`) return;
     this.#sent = `${peer.generation} ${text}`;
-    send(messageOf(historyMessageType, { [unitGuardCapability]: text }));
+    send(text);
   }
 
   repeat(): void {
@@ -45,15 +43,12 @@ export class GuardExchange {
     this.announce();
   }
 
-  /** Returns false for a message that belongs to another component. */
-  receive(message: Message): boolean {
-    const text = textOf(message, unitGuardCapability);
-    const [, serial, word, progress] = /^(\d{1,12}) (on|off) (\w+)/.exec(text ?? '') ?? [];
-    if (progress === undefined) return text !== undefined;
+  receive(text: string): void {
+    const [, serial, word, progress] = /^(\d{1,12}) (on|off) (\w+)/.exec(text) ?? [];
+    if (progress === undefined) return;
     const setting = { serial: Number(serial), isOn: word === 'on' };
     this.#received = { rank: rankOf(setting), progress };
     this.#parts.updates.adopt(setting);
-    return true;
   }
 
   /** Resolves when the setting is on the disk and in force on each node that is online. */

@@ -1,11 +1,13 @@
 /** Connects the start markers, the unit guard and the alarms about units to the running daemon. */
+
 import { statSync } from 'node:fs';
-import type { Engine, EngineEvent } from '../../core/engine.ts';
+import type { Engine } from '../../core/engine.ts';
 import { markerOf, setMarker } from '../../io/agents/start-markers.ts';
 import { systemdDirectory } from '../../io/agents/unit-drop-in.ts';
 import type { Operation } from '../../ports/agents.ts';
 import { type UnitGuardReport, unitGuardCapability } from '../../protocol/unit-guard.ts';
 import type { Activity } from '../activity.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { GuardExchange } from './guard-exchange.ts';
 import { type GuardUpdateParts, GuardUpdates } from './guard-updates.ts';
 import { MarkerUpdates } from './marker-updates.ts';
@@ -17,7 +19,7 @@ export interface ManagedUnitParts extends Pick<UnitAlarmParts, 'clock' | 'log'>,
   readonly engine: Pick<Engine, 'node' | 'transport'>;
   readonly activity: Activity;
   readonly programs: UnitPrograms;
-  readonly feed: (event: EngineEvent) => void;
+  readonly channel: PeerChannel;
 }
 
 const followIntervalMs = 250;
@@ -35,7 +37,7 @@ export class ManagedUnits {
 
   constructor(parts: ManagedUnitParts) {
     this.#parts = parts;
-    const { engine, clock, feed } = parts;
+    const { engine, channel } = parts;
     const { self, peer: dest } = engine.node.options;
     this.#markers = new MarkerUpdates(parts.directories.runDir);
     this.#updates = new GuardUpdates({
@@ -60,8 +62,9 @@ export class ManagedUnits {
         const hasGuard = engine.transport.peer?.capabilities.split(',').includes(unitGuardCapability) === true;
         return presence === 'up' ? { generation, hasGuard } : undefined;
       },
-      send: (message) => feed({ to: 'transport', event: { type: 'send', nowUs: clock.nowUs(), message, dest } }),
+      send: (text) => channel.send('unitguard', text),
     });
+    channel.listen('unitguard', (text) => this.exchange.receive(text));
   }
 
   /** Called once the node has booted. */

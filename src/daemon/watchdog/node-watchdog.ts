@@ -1,8 +1,7 @@
 /** Connects the parts of this folder to the running daemon. */
 
-import type { Engine, EngineEvent } from '../../core/engine.ts';
+import type { Engine } from '../../core/engine.ts';
 import type { HostEnforcement } from '../../core/lease/host-lease.ts';
-import type { Message } from '../../core/transport/codec/message.ts';
 import { createDurableFiles } from '../../io/files/durable-file.ts';
 import { bootId } from '../../io/system/boot-id.ts';
 import { listedDriver, machineIdentity } from '../../io/system/watchdog-facts.ts';
@@ -10,6 +9,7 @@ import type { AgentHost } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { StatusReport } from '../../protocol/status.ts';
+import type { PeerChannel } from '../peer/channel.ts';
 import { ResetMeter } from './reset-meter.ts';
 import { ResetTest } from './reset-test.ts';
 import { decodeTestMessage, encodeTestMessage, type TestMessage } from './test-message.ts';
@@ -23,7 +23,7 @@ export interface NodeWatchdogParts {
   readonly host: Pick<AgentHost, 'testWatchdog'>;
   readonly clock: Clock;
   readonly log: Log;
-  readonly feed: (event: EngineEvent) => void;
+  readonly channel: PeerChannel;
   readonly deliver: (enforcement: HostEnforcement) => void;
   readonly status: () => StatusReport;
   readonly statusChanged: () => void;
@@ -33,19 +33,12 @@ export interface NodeWatchdog {
   readonly records: TestRecords;
   readonly reliance: WatchdogReliance;
   readonly test: ResetTest;
-  /** Returns false if the peer's message is meant for the history. */
-  receive(message: Message): boolean;
 }
 
 export function createNodeWatchdog(parts: NodeWatchdogParts): NodeWatchdog {
-  const { engine, clock } = parts;
+  const { engine, clock, channel } = parts;
   const nowMs = (): number => clock.nowUs() / 1000;
-  const send = (content: TestMessage): void => {
-    const { peer, options } = engine.node;
-    if (peer.presence !== 'up' || peer.product !== 'pairbeat') return;
-    const message = encodeTestMessage(content);
-    parts.feed({ to: 'transport', event: { type: 'send', nowUs: clock.nowUs(), message, dest: options.peer } });
-  };
+  const send = (content: TestMessage): void => channel.notify('watchdog', encodeTestMessage(content));
   const records = new TestRecords(createDurableFiles(parts.stateDir), machineIdentity());
   const reliance = new WatchdogReliance({ records, listedDriver, deliver: parts.deliver });
   const meter = new ResetMeter();
@@ -55,8 +48,7 @@ export function createNodeWatchdog(parts: NodeWatchdogParts): NodeWatchdog {
     nowMs,
     log: parts.log,
     bootId: bootId(),
-    // Every message also travels on the serial links, where it must leave room for the keepalives.
-    intervalMs: (engine.transport.options.serialLinks?.length ?? 0) > 0 ? 1000 : 200,
+    intervalMs: channel.hasSerialLink ? 1000 : 200,
     plan: () => planTest(engine.node, parts.status(), reliance.view),
     canPeerContinueAlone: () => canPeerContinueAlone(engine.node),
     setTesting: (isTesting) => parts.host.testWatchdog?.(isTesting),
@@ -66,17 +58,12 @@ export function createNodeWatchdog(parts: NodeWatchdogParts): NodeWatchdog {
       parts.statusChanged();
     },
   });
-  return {
-    records,
-    reliance,
-    test,
-    receive(message) {
-      const content = decodeTestMessage(message);
-      if (content === undefined) return false;
-      const answer = meter.receive(content, nowMs());
-      if (answer !== undefined) send(answer);
-      test.receive(content);
-      return true;
-    },
-  };
+  channel.listen('watchdog', (text) => {
+    const content = decodeTestMessage(text);
+    if (content === undefined) return;
+    const answer = meter.receive(content, nowMs());
+    if (answer !== undefined) send(answer);
+    test.receive(content);
+  });
+  return { records, reliance, test };
 }

@@ -193,8 +193,12 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     place.link = new StoreLink({
       engine: daemon.engine,
       hashes: this.#world.hashes,
-      driver: { feed: (event) => daemon.feed(event) },
-      nowUs: () => machine.clock(),
+      channel: {
+        sendMessage(message) {
+          const dest = daemon.engine.node.options.peer;
+          daemon.feed({ to: 'transport', event: { type: 'send', nowUs: machine.clock(), message, dest } });
+        },
+      },
       salt: new Uint8Array(16).fill(machine.daemonStarts),
       planner: {
         setPairState: (word) => {

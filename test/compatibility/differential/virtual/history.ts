@@ -10,7 +10,7 @@ export function historyPorts(
   history: EventHistory,
   engine: Engine,
   afterStep: () => void,
-): Pick<DriverPorts, 'journal' | 'historyMessage'> {
+): Pick<DriverPorts, 'journal'> {
   const sink = history.watching({ append: () => undefined, isSegmentDue: () => false, beginSegment: () => undefined });
   const recorder = createFlightRecorder({ self: engine.node.options.self, engine, sink, describeLine });
   engine.observer = recorder.observer;
@@ -19,6 +19,5 @@ export function historyPorts(
       afterStep();
       history.afterStep();
     }),
-    historyMessage: (message) => history.fromPeer(message),
   };
 }

@@ -28,6 +28,7 @@ import { createDriver, type Driver } from '../../../../src/daemon/driver/driver.
 import { EarlierFailures } from '../../../../src/daemon/failures/earlier-failures.ts';
 import { HostWatch } from '../../../../src/daemon/health/host-watch.ts';
 import { EventHistory } from '../../../../src/daemon/history/event-history.ts';
+import { PeerChannel } from '../../../../src/daemon/peer/channel.ts';
 import { defaultWeightAndSite } from '../../../../src/daemon/state/host-cache.ts';
 import { openRecords } from '../../../../src/daemon/state/records.ts';
 import { membershipReport } from '../../../../src/daemon/status/membership-report.ts';
@@ -209,8 +210,9 @@ export class Service {
     const activity = new Activity();
     const afterStep = (): void => void (activity.afterStep(engine) && crm?.afterStep());
     const journal = { event: ignored, effect: ignored, milestone: ignored, settled: afterStep };
+    const channel: PeerChannel = new PeerChannel({ engine, clock, driver: () => driver });
     const failures = new EarlierFailures({
-      ...{ engine, activity, log, nowUs },
+      ...{ engine, channel, activity, log, nowUs },
       driver: () => driver,
       disk: this.#disk('records'),
       readiness: () => this.readiness ?? [],
@@ -240,15 +242,16 @@ export class Service {
         ),
       clusterEvent: ignored,
       ask: (question) => crm?.ask(question),
-      storeMessage: (message) => void (watch.receive(message) || crm?.fromPeer(message)),
+      storeMessage: (message) => channel.receive(message),
+      historyMessage: (message) => channel.receive(message),
       exit: () => after(1, () => this.end()),
       ...(history === undefined ? {} : historyPorts(history, engine, afterStep)),
     });
-    history?.connect(engine, driver);
+    history?.connect(engine, channel);
     const watch: TroubleWatch = new TroubleWatch({
       activity,
       engine,
-      driver,
+      channel,
       crm,
       nowUs,
       log,
@@ -259,7 +262,7 @@ export class Service {
       watchdog: () => watchdogView,
     });
     const hostWatch = new HostWatch({
-      ...{ engine, driver, activity, clock, log },
+      ...{ engine, channel, activity, clock, log },
       disk: this.#disk('health'),
       probes: () => machine.probes ?? [],
       modelOf: (node) => status(node).cluster,
@@ -345,7 +348,7 @@ export class Service {
     });
     driver.boot(hello, { ...records, firstStart });
     events.begin();
-    crm?.connect({ driver, host, live, engine, activity });
+    crm?.connect({ driver, channel, host, live, engine, activity });
     watch.begin();
     if (machine.probes !== undefined) hostWatch.begin();
   }

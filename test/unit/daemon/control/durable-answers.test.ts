@@ -1,18 +1,21 @@
 /** The answer to a command waits for the disks. The nodes have the real writers, and disks that the test completes. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import { failure, type Result, success } from '../../../../src/core/base/result.ts';
+import { messageOf, textOf } from '../../../../src/core/transport/codec/message.ts';
 import type { RequestHandler } from '../../../../src/daemon/control/control-server.ts';
 import { DurableAnswers } from '../../../../src/daemon/control/durable-answers.ts';
 import { CoalescingWriter } from '../../../../src/daemon/state/coalescing-writer.ts';
 import { PendingWrites } from '../../../../src/daemon/state/pending-writes.ts';
 import type { Verb } from '../../../../src/protocol/verbs.ts';
+import { TestLink } from '../../../support/peer-channel.ts';
 
 const done = success({ state: 'done' as const });
 
 class TestNode {
   readonly answers: DurableAnswers;
-  peer: TestNode | undefined;
+  readonly link: TestLink;
   awaitsMessages: boolean = false;
   readonly #unfinished: ((result: Result<void>) => void)[] = [];
   readonly #writer: CoalescingWriter;
@@ -22,13 +25,11 @@ class TestNode {
     this.#writer = new CoalescingWriter((name, _bytes, end) => {
       void writes.note(name, new Promise((resolve) => this.#unfinished.push(resolve))).then(end);
     });
+    this.link = new TestLink(self, peer, 'sync');
     this.answers = new DurableAnswers({
-      self,
-      peer,
+      channel: this.link.channel,
       writes,
-      canAskPeer: () => this.peer !== undefined,
       awaitsMessages: () => this.awaitsMessages,
-      send: (message) => void this.peer?.answers.receive(message),
     });
   }
 
@@ -49,7 +50,7 @@ function pair(): [TestNode, TestNode] {
   // The timeouts expire only when a test advances them.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const [a, b] = [new TestNode('a', 'b'), new TestNode('b', 'a')];
-  [a.peer, b.peer] = [b, a];
+  [a.link.other, b.link.other] = [b.link, a.link];
   return [a, b];
 }
 afterEach(() => void vi.useRealTimers());
@@ -93,6 +94,11 @@ it('names the node whose disk is full', async () => {
   b.write('hostcache');
   b.finish(failure('disk-full'));
   expect(await a.command('setNode')).toEqual(failure('change-not-stored', { node: 'b', reason: 'disk-full' }));
+  const sync = textOf(a.link.sent[0]!, 'sync')!;
+  expect([...a.link.sent, ...b.link.sent]).toEqual([
+    messageOf('pbhistory', { sync, verb: 'setNode' }),
+    messageOf('pbhistory', { sync, outcome: 'disk-full' }),
+  ]);
 });
 
 it('ends the wait for a hung disk before the client gives up, and still permits a repair', async () => {
@@ -105,6 +111,6 @@ it('ends the wait for a hung disk before the client gives up, and still permits 
 
 it('does not wait for a peer of an earlier release', async () => {
   const [a] = pair();
-  a.peer = undefined;
+  a.link.capabilities = 'history';
   expect(await a.command('setStandby', { onPeer: true })).toEqual(done);
 });

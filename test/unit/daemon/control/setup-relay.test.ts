@@ -1,11 +1,12 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { success } from '../../../../src/core/base/result.ts';
 import type { Authentication, AuthenticationKey } from '../../../../src/core/config/configuration.ts';
 import { wrapStoreMessage } from '../../../../src/core/transport/auth/store-messages.ts';
-import { type Message, messageOf } from '../../../../src/core/transport/codec/message.ts';
-import { type RelayParts, SetupRelay } from '../../../../src/daemon/control/setup-relay.ts';
+import { messageOf } from '../../../../src/core/transport/codec/message.ts';
+import { SetupRelay } from '../../../../src/daemon/control/setup-relay.ts';
 import { nodeHashes } from '../../../../src/io/system/hashes.ts';
 import type { SetupRequest } from '../../../../src/protocol/postgresql-setup.ts';
+import { linkedPair, type TestLink } from '../../../support/peer-channel.ts';
 
 const request: SetupRequest = { step: 'survey', onPeer: true, packed: 'Confidential' };
 const keyed = (method: AuthenticationKey['method'], secret: string) => (): Authentication => ({
@@ -14,71 +15,79 @@ const keyed = (method: AuthenticationKey['method'], secret: string) => (): Authe
   weaknesses: [],
 });
 
-function connected(differences: Partial<RelayParts> = {}) {
-  const [sent, performed]: [Message[], object[]] = [[], []];
-  const peer = { generation: 1, capabilities: ['history', 'pgsetup', 'stepserial'] };
-  const parts = (self: string, peerName: string, receiver: () => SetupRelay): RelayParts => ({
-    peerName,
-    self: () => ({ name: self, generation: peer.generation }),
-    peer: () => ({ ...peer }),
-    authentication: keyed('sha256', 'shared'),
-    send: (message) => sent.push(message) && receiver().receive(message),
-    perform: async (asked) => success({ packed: String(performed.push(asked)) }),
-  });
-  const here: SetupRelay = new SetupRelay({ ...parts('node1', 'node2', () => there), ...differences });
-  const there: SetupRelay = new SetupRelay(parts('node2', 'node1', () => here));
-  const restarted = (): SetupRelay => new SetupRelay(parts('node2', 'node1', () => here));
-  return { here, there, restarted, peer, sent, performed };
+function connected(change: (link: TestLink) => unknown = () => {}) {
+  const performed: object[] = [];
+  const [here, there] = linkedPair('history,pgsetup,stepserial');
+  change(here);
+  const start = ({ channel }: TestLink): SetupRelay =>
+    new SetupRelay({
+      channel,
+      ownGeneration: () => here.peer.generation,
+      perform: async (asked) => success({ packed: String(performed.push(asked)) }),
+    });
+  start(there);
+  return { relay: start(here), here, there, start, peer: here.peer, sent: here.sent, performed };
 }
+type Change = Parameters<typeof connected>[0];
 
 it('has the peer perform a step, and encrypts it', async () => {
-  const { here, sent, performed } = connected();
-  expect(await here.run(request)).toEqual(success({ packed: '1' }));
+  const { relay, here, there, performed } = connected();
+  expect(await relay.run(request)).toEqual(success({ packed: '1' }));
+  const sent = [...here.sent, ...there.sent];
   expect([sent.length, performed]).toEqual([2, [request]]);
+  for (const { fields } of sent) expect(fields.map(({ name }) => name)).toEqual(['t', 'pgsetup', 'data']);
   const wire = sent.flatMap(({ fields }) => fields.map(({ value }) => Buffer.from(value as Uint8Array).toString()));
   expect(wire.join()).not.toContain(request.packed);
-  expect(here.receive(messageOf('pbhistory', { have: '1' }))).toBe(false);
 });
 
-it.each<[string, Partial<RelayParts>]>([
-  ['postgresql-node-too-old', { peer: () => ({ generation: 1, capabilities: ['history'] }) }],
-  ['postgresql-node-unavailable', { peer: () => undefined }],
-  ['postgresql-weak-key', { authentication: keyed('sha1', 'shared') }],
+it.each<[string, Change]>([
+  ['postgresql-node-too-old', (link) => (link.capabilities = 'history')],
+  ['postgresql-node-unavailable', (link) => (link.peer.presence = 'silent')],
+  ['postgresql-weak-key', (link) => (link.key.method = 'sha1')],
 ])('sends nothing, and answers %s', async (code, differences) => {
-  const { here, sent } = connected(differences);
-  expect([await here.run(request), sent]).toMatchObject([{ problem: { code } }, []]);
+  const { relay, sent } = connected(differences);
+  expect([await relay.run(request), sent]).toMatchObject([{ problem: { code } }, []]);
 });
 
-it.each<[string, Partial<RelayParts>, object]>([
-  ['another key', { authentication: keyed('sha256', 'other') }, {}],
-  ['an unknown step', {}, { step: 'constructor' }],
+it.each<[string, Change, object]>([
+  ['another key', (link) => (link.key.secret = 'other'), {}],
+  ['an unknown step', undefined, { step: 'constructor' }],
 ])('ignores a request with %s, whose sender gives up when the peer restarts', async (_, differences, change) => {
-  const { here, peer, performed } = connected(differences);
-  const answer = here.run({ ...request, ...change });
+  const { relay, peer, performed } = connected(differences);
+  const answer = relay.run({ ...request, ...change });
   peer.generation += 1;
   expect([await answer, performed]).toMatchObject([{ problem: { code: 'postgresql-node-unavailable' } }, []]);
 });
 
 it('performs a recorded step neither again, nor on its sender, nor after a restart', async () => {
-  const { here, there, restarted, peer, sent, performed } = connected();
-  await here.run(request);
+  const { relay, here, there, start, peer, sent, performed } = connected();
+  await relay.run(request);
   there.receive(sent[0]!);
   here.receive(sent[0]!);
   peer.generation += 1;
-  restarted().receive(sent[0]!);
+  start(there);
+  there.receive(sent[0]!);
   expect(performed).toHaveLength(1);
 });
 
 it('refuses a recorded step after many others, and accepts steps that arrive out of order', async () => {
-  const held: Message[] = [];
-  const { here, there, performed } = connected({ send: (message) => held.push(message) });
-  for (let count = 0; count < 300; count += 1) void here.run(request);
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { relay, here, sent: held, there, performed } = connected((link) => (link.deliver = () => {}));
+  for (let count = 0; count < 300; count += 1) {
+    void relay.run(request);
+    if (count !== 150) continue;
+    // A short loss of contact ends the waiting calls, whose number is limited.
+    here.peer.presence = 'silent';
+    await vi.advanceTimersByTimeAsync(500);
+    here.peer.presence = 'up';
+  }
   for (const message of [held[1]!, held[0]!, ...held, ...held]) there.receive(message);
   expect(performed).toHaveLength(300);
 });
 
 it('performs a step in the form of release 1.2.0 once, and only for a peer of that release', () => {
-  const { there, peer, performed } = connected();
+  const { there, performed } = connected();
   const body = Buffer.from(JSON.stringify({ id: 'one', request }));
   const wrapped = wrapStoreMessage(body, keyed('sha256', 'shared')(), nodeHashes, {
     salt: Buffer.alloc(16),
@@ -87,7 +96,7 @@ it('performs a step in the form of release 1.2.0 once, and only for a peer of th
   const message = { fields: [...messageOf('pbhistory', { pgsetup: '1' }).fields, wrapped!.fields[1]!] };
   there.receive(message);
   expect(performed).toEqual([]);
-  peer.capabilities = ['history', 'pgsetup'];
+  there.capabilities = 'history,pgsetup';
   there.receive(message);
   there.receive(message);
   expect(performed).toEqual([request]);

@@ -13,6 +13,7 @@ import { PendingAttributes } from '../../../../src/io/files/pending-attributes.t
 import type { AgentHost } from '../../../../src/ports/agents.ts';
 import type { Outlook } from '../../../../src/ports/outlook.ts';
 import type { Configured, PendingAttribute, PlannerHandlers } from '../../../../src/ports/planner.ts';
+import { TestLink } from '../../../support/peer-channel.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { baseHaCf, parse } from '../../core/config/parsing.ts';
 import { engineOf } from '../fake-daemon.ts';
@@ -77,6 +78,7 @@ function connect(live: LiveConfiguration, activity = new Activity()): void {
   crm.connect({
     activity,
     driver: { feed },
+    channel: new TestLink('node1', 'node2').channel,
     live,
     host: { reconfigure },
     engine: engineOf(live.configuration),
@@ -172,7 +174,14 @@ it('has the guardian leave the dependency of an unmanaged resource alone, only w
   for (const group of engine.node.groups) group.ownership = 'running';
   const flags: unknown[] = [];
   const reconfigure: AgentHost['reconfigure'] = (sent) => void flags.push(sent.stopOrder?.['vip']?.isUnmanaged);
-  crm.connect({ activity: new Activity(), driver: { feed() {} }, live, host: { reconfigure }, engine });
+  crm.connect({
+    activity: new Activity(),
+    driver: { feed() {} },
+    channel: new TestLink('node1', 'node2').channel,
+    live,
+    host: { reconfigure },
+    engine,
+  });
   crm.afterStep();
   expect(flags).toEqual([true]);
   engine.node.groups[1]!.ownership = 'stopped';

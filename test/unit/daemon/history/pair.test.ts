@@ -1,4 +1,5 @@
 /** The event history on a virtual pair, in both modes. */
+import { HistoryExchange } from '../../../../src/daemon/history/exchange.ts';
 import '../../../compatibility/differential/virtual/mocks.ts';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
@@ -56,9 +57,10 @@ describe.each(['crm', 'haresources'] as const)('in %s mode', (mode) => {
     () =>
       withPair(mode, async (pair) => {
         const before = await timelineOn(pair, 'node1');
-        const received = nodeNames.map((node) => vi.spyOn(historyOf(pair, node), 'fromPeer'));
+        const received = vi.spyOn(HistoryExchange.prototype, 'receive');
         await pair.pass(20_000);
-        for (const spy of received) expect(spy).not.toHaveBeenCalled();
+        expect(received).not.toHaveBeenCalled();
+        received.mockRestore();
         expect(await timelineOn(pair, 'node1')).toBe(before);
         expect((await timelineOn(pair, 'node2')).split('\n').sort()).toEqual(before.split('\n').sort());
       }),

@@ -2,49 +2,50 @@ import { randomBytes } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { AuthenticationKey } from '../../../../src/core/config/configuration.ts';
-import { bytesOf, type Message } from '../../../../src/core/transport/codec/message.ts';
+import { bytesOf } from '../../../../src/core/transport/codec/message.ts';
 import { Activity } from '../../../../src/daemon/activity.ts';
 import { Readiness, type RunInputs } from '../../../../src/daemon/readiness/readiness.ts';
 import type { Log } from '../../../../src/ports/log.ts';
 import type { CheckOutcomes, ReadinessFinding } from '../../../../src/protocol/readiness.ts';
+import { TestLink } from '../../../support/peer-channel.ts';
 
 const masked: ReadinessFinding = { resource: 'web', level: 'blocker', text: 'masked' };
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 
 class Node {
   peer: Node | undefined;
-  peerGeneration: number | undefined = 1;
+  readonly link: TestLink;
   isLossy = false;
   error: string | undefined;
   placement = 'stopped';
   file = () => 'first';
   found: ReadinessFinding[] = [];
   runMs = 200;
-  method: AuthenticationKey['method'] = 'sha256';
-  isPeerCurrent = true;
-  readonly sent: Message[] = [];
   readonly runs: RunInputs[] = [];
   readonly logged: string[] = [];
   readonly activity = new Activity();
   readonly readiness: Readiness;
 
   constructor(self: string, peerName: string) {
+    this.link = new TestLink(self, peerName, 'readiness,sealed');
+    this.link.deliver = (message) => this.isLossy || setTimeout(() => this.peer?.link.receive(message), 1);
     this.readiness = new Readiness({
-      ...{ self, peerName, activity: this.activity, nowMs: Date.now, watchAgents: () => () => {} },
+      ...{ channel: this.link.channel, activity: this.activity, nowMs: Date.now, watchAgents: () => () => {} },
       endProgram: () => {},
-      peerGeneration: () => this.peerGeneration,
       placement: () => this.placement,
       run: (inputs) => this.#run(inputs),
-      send: (message) => {
-        this.sent.push(message);
-        if (!this.isLossy) setTimeout(() => this.peer?.readiness.receive(message), 1);
-      },
-      authentication: () => ({ sendIndex: 1, keys: [{ index: 1, method: this.method, secret: 'a' }], weaknesses: [] }),
-      canPeerDecrypt: () => this.isPeerCurrent,
       mask: (text) => text.replace('hunter2', '***'),
       log: { write: (_level, { code }) => void this.logged.push(code) } as Log,
     });
     this.readiness.begin();
+  }
+
+  set method(method: AuthenticationKey['method']) {
+    this.link.key.method = method;
+  }
+
+  set isPeerCurrent(isCurrent: boolean) {
+    this.link.capabilities = isCurrent ? 'readiness,sealed' : 'readiness';
   }
 
   get shown() {
@@ -60,7 +61,9 @@ class Node {
         return Buffer.from(bytes).toString();
       }
     };
-    return this.sent.flatMap((message) => message.fields.map(({ name }) => inflated(bytesOf(message, name)))).join();
+    return this.link.sent
+      .flatMap((message) => message.fields.map(({ name }) => inflated(bytesOf(message, name))))
+      .join();
   }
 
   async #run(inputs: RunInputs): Promise<CheckOutcomes> {
@@ -155,9 +158,9 @@ it('repeats a lost report, and one that the peer has dropped', async () => {
   two.isLossy = false;
   await pass(50_000);
   expect(one.shown).toEqual(['two masked']);
-  one.peerGeneration = undefined;
+  one.link.peer.presence = 'silent';
   expect(one.shown).toEqual([]);
-  one.peerGeneration = 1;
+  one.link.peer.presence = 'up';
   one.activity.noteChange();
   await pass(2000);
   expect(one.shown).toEqual(['two masked']);

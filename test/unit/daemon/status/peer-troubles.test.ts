@@ -1,21 +1,20 @@
 /** A bug in the list of troubles must not end the daemon. */
 
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { NodeState } from '../../../../src/core/node/state.ts';
 import { Activity } from '../../../../src/daemon/activity.ts';
 import { PeerTroubles } from '../../../../src/daemon/status/peer-troubles.ts';
+import { TestLink } from '../../../support/peer-channel.ts';
 
 it('logs a lasting error once, and sends the troubles when it is over', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const node = { peer: { presence: 'up', product: 'pairbeat', generation: 1 }, options: { peer: 'node2' } };
+  const { engine, channel, sent } = new TestLink('node1', 'node2');
   const codes: string[] = [];
-  const feed = vi.fn();
   let isBroken = true;
   new PeerTroubles({
     activity: new Activity(),
-    engine: { node: node as NodeState },
-    driver: { feed },
+    engine,
+    channel,
     nowUs: () => 0,
     log: { write: (_, { code }) => void codes.push(code) },
     own() {
@@ -27,5 +26,5 @@ it('logs a lasting error once, and sends the troubles when it is over', () => {
   expect(codes).toEqual(['reporting-fault']);
   isBroken = false;
   vi.advanceTimersByTime(1000);
-  expect(feed).toHaveBeenCalledOnce();
+  expect(sent).toHaveLength(1);
 });

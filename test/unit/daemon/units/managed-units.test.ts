@@ -5,6 +5,7 @@ import { failure, success } from '../../../../src/core/base/result.ts';
 import { Activity } from '../../../../src/daemon/activity.ts';
 import { ManagedUnits } from '../../../../src/daemon/units/managed-units.ts';
 import { markerDirectory, setMarker } from '../../../../src/io/agents/start-markers.ts';
+import { TestLink } from '../../../support/peer-channel.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -23,7 +24,7 @@ class TestNode {
     peer: { presence: 'up', generation: 1 },
   };
   readonly transport = { peer: { capabilities: 'unitguard' } };
-  peer: TestNode | undefined;
+  readonly link = new TestLink('here', 'there', 'unitguard');
   isDiskFull = false;
   running = async (): Promise<string[] | undefined> => [];
   readonly units: ManagedUnits = new ManagedUnits({
@@ -32,7 +33,7 @@ class TestNode {
     clock: { nowUs: () => Date.now() * 1000 },
     log: { write: () => undefined },
     directories: { runDir: this.runDir, haDir: '', stateDir: '' },
-    feed: ({ event }) => event.type === 'send' && setTimeout(() => this.peer?.units.exchange.receive(event.message)),
+    channel: this.link.channel,
     programs: {
       findRunning: () => this.running(),
       applyGuard: async ({ setting, resources }) =>
@@ -73,7 +74,8 @@ class TestNode {
 
 function pair() {
   const [one, other] = [new TestNode(), new TestNode()];
-  [one.peer, other.peer] = [other, one];
+  one.link.deliver = (message) => setTimeout(other.link.receive, 0, message);
+  other.link.deliver = (message) => setTimeout(one.link.receive, 0, message);
   return [one, other] as const;
 }
 
