@@ -70,7 +70,7 @@ export function openControlSockets(
     probeFence: (asksPower) => components.fenceProber.run(asksPower),
     setupRelay: components.setupRelay,
     readiness: components.readiness,
-    unitGuard: components.units?.exchange,
+    unitGuard: components.units?.guard,
     healthFailover: components.hostWatch.setting,
     watchdogTest: components.watchdog.test,
     requests: components.requests,

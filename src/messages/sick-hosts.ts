@@ -26,7 +26,7 @@ export const sickHostMessages = {
   },
   'health-failover-unconfirmed': {
     what: '{node} has not confirmed that it has stored the new setting of the health failover.',
-    meaning: 'The setting applies, but {node} may lose it at a restart until it meets its peer again.',
-    advice: 'Run "pairbeat status" to see the cause, and then repeat the command.',
+    meaning: 'The command has changed nothing.',
+    advice: 'If the disk of {node} has failed or is full, run the command on its peer. Otherwise repeat it.',
   },
 } satisfies MessageTable;

@@ -32,6 +32,10 @@ export const storageMessages: MessageTable = {
     meaning: 'The change takes effect all the same, but a power cut or a restart of that node may undo it.',
     advice: 'Check the disk and the log of {node}, and then repeat the command.',
   },
+  'requests-unconfirmed': {
+    what: 'The requests were not changed, because the disk of {node} does not answer, or its peer changed them at the same time.',
+    advice: 'Check the disk and the log of {node}, and then repeat the command.',
+  },
   'disk-busy': {
     what: 'The disk does not respond: {pending} writes are queued before {file}.',
     meaning: 'Takeovers and stops still work, but state that must survive a crash is not saved.',

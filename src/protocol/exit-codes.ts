@@ -367,6 +367,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'unit-guard-no-systemd': 'not-configured',
   'unit-guard-unconfirmed': 'try-again',
   'health-failover-unconfirmed': 'try-again',
+  'requests-unconfirmed': 'try-again',
   'watchdog-test-no-device': 'not-configured',
   'watchdog-test-old-host': 'unimplemented',
   'watchdog-test-node-busy': 'unsafe',

@@ -1,4 +1,5 @@
 /** The answer to `pairbeat health-failover`. */
+import type { PeerSettingState } from './unit-guard.ts';
 
 /** The entry in `pbcaps` of a node that examines its host. */
 export const healthCapability: string = 'health';
@@ -9,6 +10,5 @@ export const healthFailoverWaitMs: number = 30_000;
 export interface HealthFailoverAnswer {
   readonly isOn: boolean;
   readonly changed: boolean;
-  /** A peer that is `offline` or `outdated` adopts the setting when it joins with a release that has it. */
-  readonly peer: { readonly name: string; readonly state: 'applied' | 'offline' | 'outdated' };
+  readonly peer: PeerSettingState;
 }

@@ -12,8 +12,13 @@ export interface UnitGuardReport {
   readonly units: readonly string[];
 }
 
+/** A peer adopts a setting later if it is `offline`, `outdated`, or has not stored and applied it yet (`pending`). */
+export interface PeerSettingState {
+  readonly name: string;
+  readonly state: 'applied' | 'offline' | 'outdated' | 'pending';
+}
+
 export interface UnitGuardAnswer extends UnitGuardReport {
   readonly changed: boolean;
-  /** A peer that is `offline` or `outdated` adopts the setting when it joins with a release that has the guard. */
-  readonly peer: { readonly name: string; readonly state: 'applied' | 'offline' | 'outdated' };
+  readonly peer: PeerSettingState;
 }

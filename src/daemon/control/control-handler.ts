@@ -34,7 +34,7 @@ import type { Readiness } from '../readiness/readiness.ts';
 import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
 import type { Requests } from '../requests/requests.ts';
-import type { GuardExchange } from '../units/guard-exchange.ts';
+import type { GuardUpdates } from '../units/guard-updates.ts';
 import type { ResetTest } from '../watchdog/reset-test.ts';
 import type { Administration } from './cluster-administration.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
@@ -55,7 +55,7 @@ export interface ControlHandlerOptions {
   readonly probeFence: (asksPower: boolean) => Promise<Result<FenceProbeReport>>;
   readonly watchdogTest?: Pick<ResetTest, 'run'>;
   readonly readiness?: Pick<Readiness, 'check' | 'accept'>;
-  readonly unitGuard?: Pick<GuardExchange, 'change'> | undefined;
+  readonly unitGuard?: Pick<GuardUpdates, 'change'> | undefined;
   readonly healthFailover?: Pick<FailoverSetting, 'change'>;
   readonly setupRelay?: Pick<SetupRelay, 'run'>;
   readonly requests?: Pick<Requests, 'ask' | 'cleanup' | 'setting'>;

@@ -2,13 +2,7 @@
 
 import type { Engine } from '../../core/engine.ts';
 import { type Course, nextCourse } from '../../core/health/course.ts';
-import {
-  reliefAttribute,
-  settingAttribute,
-  sicknessAttribute,
-  sicknessOf,
-  volumesAttribute,
-} from '../../core/health/report.ts';
+import { reliefAttribute, sicknessAttribute, sicknessOf, volumesAttribute } from '../../core/health/report.ts';
 import { hasNewlyUnclearMonitor } from '../../core/node/groups/unclear-monitor.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -16,17 +10,16 @@ import type { Disk } from '../../ports/disk.ts';
 import type { HostProbe, VolumeExchange } from '../../ports/host-probes.ts';
 import type { Log } from '../../ports/log.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
-import { healthCapability } from '../../protocol/health-failover.ts';
 import type { Activity } from '../activity.ts';
 import type { PeerChannel } from '../peer/channel.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import { sickHostProblem } from '../status/model-sickness.ts';
-import { FailoverSetting } from './failover-setting.ts';
+import { type FailoverSetting, failoverSetting } from './failover-setting.ts';
 import { ProbeLoop } from './probe-loop.ts';
 import { ReliefDecision } from './relief.ts';
 
 export interface HostWatchParts {
-  readonly engine: Pick<Engine, 'node' | 'transport'>;
+  readonly engine: Pick<Engine, 'node'>;
   readonly channel: PeerChannel;
   readonly activity: Activity;
   readonly disk: Disk;
@@ -52,19 +45,8 @@ export class HostWatch {
 
   constructor(parts: HostWatchParts) {
     this.#parts = parts;
-    const { engine, disk } = parts;
     this.#relief = new ReliefDecision(parts.modelOf);
-    this.setting = new FailoverSetting({
-      disk,
-      self: engine.node.options.self,
-      peerName: engine.node.options.peer,
-      publish: (text) => this.#publish(settingAttribute, text),
-      peer: () => {
-        if (engine.node.peer.presence !== 'up') return 'offline';
-        if (engine.transport.peer?.capabilities.split(',').includes(healthCapability) !== true) return 'outdated';
-        return { published: engine.node.attributes.peerHidden.get(settingAttribute) };
-      },
-    });
+    this.setting = failoverSetting(parts.channel, parts.disk);
   }
 
   /** Called once the node has booted. */

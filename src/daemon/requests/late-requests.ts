@@ -80,9 +80,10 @@ export class LateRequests {
     const isNewProtocol = isHttp(proposal) && !isHttp(requests.find((one) => one.unit === unit));
     const isBetter = !isProvisional(proposal) || isNewPort || isNewProtocol;
     const awaited = setting.awaited.filter((one) => one !== unit || pauseMs !== undefined);
-    if (proposal !== undefined && isBetter && others.length < unitRequestsSchema.maxItems) {
-      log.write('notice', { code: 'request-improved', fields: { unit, url: proposal.url } });
-      await setting.change([...others, { unit, ...proposal }], awaited);
-    } else if (pauseMs === undefined) await setting.change(requests, awaited);
+    const isImproved = proposal !== undefined && isBetter && others.length < unitRequestsSchema.maxItems;
+    if (!isImproved && pauseMs !== undefined) return;
+    const changed = await setting.change(isImproved ? [...others, { unit, ...proposal }] : requests, awaited);
+    if (!changed.ok) search.dueMs = nowMs() + pausesMs.at(-1)!;
+    else if (isImproved) log.write('notice', { code: 'request-improved', fields: { unit, url: proposal.url } });
   }
 }

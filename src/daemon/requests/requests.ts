@@ -7,6 +7,7 @@ import type { Engine } from '../../core/engine.ts';
 import { addressed, isLoopback } from '../../core/network/client-request.ts';
 import { sendRequest } from '../../io/requests/send.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { Disk } from '../../ports/disk.ts';
 import {
   type AskAsClient,
   type ClientAnswer,
@@ -23,14 +24,14 @@ import { LateRequests } from './late-requests.ts';
 import { type MonitorParts, presentRequest, RequestMonitor } from './monitor.ts';
 import { troubleIntervalMs } from './request-watch.ts';
 import { addressesIn, addressesOf, servicesOf } from './services.ts';
-import { RequestSetting, type SettingParts } from './setting.ts';
+import { type RequestSetting, requestSetting } from './setting.ts';
 
 export interface RequestsParts extends Pick<MonitorParts, 'model' | 'crm' | 'programs' | 'setChecks' | 'log'> {
   readonly engine: Pick<Engine, 'node'>;
   readonly channel: PeerChannel;
   readonly clock: Pick<Clock, 'nowUs'>;
   readonly activity: Activity;
-  readonly disk: SettingParts['disk'];
+  readonly disk: Disk;
 }
 
 type Body = { readonly id: string } & ({ readonly job: ClientJob } | { readonly answer: Result<ClientAnswer> });
@@ -59,7 +60,7 @@ export class Requests {
       if (this.#stop !== undefined) channel.publish(name, value);
     };
     const shared = { ...parts, publish, node: () => engine.node };
-    this.setting = new RequestSetting({ ...shared, hasPeer: () => channel.has(requestsCapability) });
+    this.setting = requestSetting(channel, parts.disk);
     channel.listen('requests', (text) => this.#receive(text));
     this.monitor = new RequestMonitor({ ...shared, nowMs: () => clock.nowUs() / 1000 });
     this.#late = new LateRequests({ ...shared, setting: this.setting, nowMs: () => clock.nowUs() / 1000 });
@@ -68,11 +69,12 @@ export class Requests {
   /** Called once the node has booted. */
   begin(): void {
     const run = (): number | undefined => {
+      this.setting.update();
       const delaysMs = [this.monitor.update(this.setting.current()), this.#late.update()].flatMap((one) => one ?? []);
       return delaysMs.length === 0 ? undefined : Math.min(...delaysMs);
     };
     this.#stop = this.#parts.activity.follow({ intervalMs: troubleIntervalMs, run });
-    this.setting.load();
+    void this.setting.load();
   }
 
   close(): void {

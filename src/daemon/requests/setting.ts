@@ -1,17 +1,26 @@
-/** Stores the pair's requests. Each node publishes what it has stored and adopts a newer list, also after its replacement. */
-import { setTimeout as delay } from 'node:timers/promises';
+/** The pair's requests. Each node announces the text of its file as an attribute. */
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
-import { failure, type Result, success } from '../../core/base/result.ts';
+import { type Result, success } from '../../core/base/result.ts';
 import { isProvisional, type UnitRequest } from '../../core/network/client-request.ts';
-import type { NodeState } from '../../core/node/state.ts';
 import type { Disk } from '../../ports/disk.ts';
-import { awaitedSchema, requestsWaitMs, type StoredRequests, unitRequestsSchema } from '../../protocol/requests.ts';
+import {
+  awaitedSchema,
+  requestsCapability,
+  requestsWaitMs,
+  type StoredRequests,
+  unitRequestsSchema,
+} from '../../protocol/requests.ts';
+import type { PeerChannel } from '../peer/channel.ts';
+import { PairSetting } from '../peer/setting.ts';
 
-export interface SettingParts {
-  readonly disk: Pick<Disk, 'read' | 'write'>;
-  readonly node: () => NodeState;
-  readonly hasPeer: () => boolean;
-  readonly publish: (name: string, value: string) => void;
+export interface RequestSetting {
+  load(): Promise<void>;
+  update(): void;
+  current(): readonly UnitRequest[];
+  /** The units whose request may be provisional, because they were starting when it was chosen. */
+  readonly awaited: readonly string[];
+  /** By default, the awaited units stay. */
+  change(requests: readonly UnitRequest[], wanted?: readonly string[]): Promise<Result<StoredRequests>>;
 }
 
 interface Setting {
@@ -28,70 +37,42 @@ const parseSetting: JsonParser<Setting> = jsonParser({
 
 const fileName = 'requests.json';
 const attribute = '#host-requests';
-const pollMs = 50;
+const initial: Setting = { serial: 0, requests: [] };
 
-export class RequestSetting {
-  readonly #parts: SettingParts;
-  #setting: Setting = { serial: 0, requests: [] };
-  #text = '';
-  /** The read and the writes run in sequence. */
-  #disk: Promise<unknown> = Promise.resolve();
-
-  constructor(parts: SettingParts) {
-    this.#parts = parts;
-  }
-
-  load(): void {
-    this.#disk = this.#parts.disk.read(fileName).then((read) => {
-      if (read.ok && this.#adopt(new TextDecoder().decode(read.value))) this.#parts.publish(attribute, this.#text);
-    });
-  }
-
-  current(): readonly UnitRequest[] {
-    if (this.#adopt(this.#parts.node().attributes.peerHidden.get(attribute))) void this.#store();
-    return this.#setting.requests;
-  }
-
-  /** The units whose request may be provisional, because they were starting when it was chosen. */
-  get awaited(): readonly string[] {
-    return this.#setting.awaited ?? [];
-  }
-
-  /** Resolves when the list is on the disk of each node that can take it. By default, the awaited units stay. */
-  async change(requests: readonly UnitRequest[], wanted?: readonly string[]): Promise<Result<StoredRequests>> {
-    const { node, hasPeer } = this.#parts;
-    await this.#disk;
-    this.current();
-    const awaited = (wanted ?? this.awaited).filter((unit) => isProvisional(requests.find((one) => one.unit === unit)));
-    const text = JSON.stringify({ serial: this.#setting.serial + 1, requests, ...(awaited.length > 0 && { awaited }) });
-    this.#adopt(text);
-    const stored = await this.#store();
-    if (!stored.ok) return stored;
-    for (let waitedMs = 0; hasPeer() && node().attributes.peerHidden.get(attribute) !== text; waitedMs += pollMs) {
-      if (waitedMs > requestsWaitMs)
-        return failure('change-not-stored', { node: node().options.peer, reason: 'timeout' });
-      await delay(pollMs);
-    }
-    return success({ requests, isOnPeer: hasPeer() });
-  }
-
-  #adopt(text: string | undefined): boolean {
-    if (text === undefined || text === this.#text) return false;
-    const parsed = parseSetting(text);
-    // The text decides between two changes that were made during a split.
-    if (!parsed.ok || (parsed.value.serial - this.#setting.serial || Number(text > this.#text)) <= 0) return false;
-    [this.#setting, this.#text] = [parsed.value, text];
-    return true;
-  }
-
-  #store(): Promise<Result<void>> {
-    const stored = this.#disk.then(async () => {
-      const text = this.#text;
-      const written = await this.#parts.disk.write(fileName, new TextEncoder().encode(text));
-      if (written.ok) this.#parts.publish(attribute, text);
-      return written;
-    });
-    this.#disk = stored;
-    return stored;
-  }
+export function requestSetting(channel: PeerChannel, disk: Pick<Disk, 'read' | 'write'>): RequestSetting {
+  const setting: PairSetting<Setting> = new PairSetting({
+    channel,
+    capability: requestsCapability,
+    initial,
+    format: (value) => JSON.stringify(value),
+    write: (value) => disk.write(fileName, Buffer.from(JSON.stringify(value))),
+    ofPeer() {
+      const text = channel.publishedByPeer(attribute);
+      const parsed = text === undefined ? undefined : parseSetting(text);
+      return parsed?.ok ? { value: parsed.value, progress: 'stored' } : undefined;
+    },
+    announce: () => setting.current.serial > 0 && channel.publish(attribute, JSON.stringify(setting.current)),
+    waitMs: requestsWaitMs,
+    unconfirmed: 'requests-unconfirmed',
+  });
+  return {
+    async load() {
+      const read = await disk.read(fileName);
+      const parsed = parseSetting(read.ok ? new TextDecoder().decode(read.value) : '');
+      setting.load(parsed.ok ? parsed.value : initial);
+    },
+    update: () => setting.update(),
+    current: () => setting.current.requests,
+    get awaited() {
+      return setting.current.awaited ?? [];
+    },
+    async change(requests, wanted) {
+      const isOpen = (unit: string): boolean => isProvisional(requests.find((one) => one.unit === unit));
+      const change = await setting.change((former) => {
+        const awaited = (wanted ?? former.awaited ?? []).filter(isOpen);
+        return { requests, ...(awaited.length > 0 && { awaited }) };
+      });
+      return change.ok ? success({ requests, isOnPeer: change.value.peer.state === 'applied' }) : change;
+    },
+  };
 }

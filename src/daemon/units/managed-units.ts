@@ -5,10 +5,9 @@ import type { Engine } from '../../core/engine.ts';
 import { markerOf, setMarker } from '../../io/agents/start-markers.ts';
 import { systemdDirectory } from '../../io/agents/unit-drop-in.ts';
 import type { Operation } from '../../ports/agents.ts';
-import { type UnitGuardReport, unitGuardCapability } from '../../protocol/unit-guard.ts';
+import type { UnitGuardReport } from '../../protocol/unit-guard.ts';
 import type { Activity } from '../activity.ts';
 import type { PeerChannel } from '../peer/channel.ts';
-import { GuardExchange } from './guard-exchange.ts';
 import { type GuardUpdateParts, GuardUpdates } from './guard-updates.ts';
 import { MarkerUpdates } from './marker-updates.ts';
 import { type UnitAlarmParts, UnitAlarms } from './unit-alarms.ts';
@@ -16,7 +15,7 @@ import type { UnitPrograms } from './unit-programs.ts';
 import { hasDatabase, startRulesOf, unitResourcesOf } from './unit-resources.ts';
 
 export interface ManagedUnitParts extends Pick<UnitAlarmParts, 'clock' | 'log'>, Pick<GuardUpdateParts, 'directories'> {
-  readonly engine: Pick<Engine, 'node' | 'transport'>;
+  readonly engine: Pick<Engine, 'node'>;
   readonly activity: Activity;
   readonly programs: UnitPrograms;
   readonly channel: PeerChannel;
@@ -28,8 +27,7 @@ const checkIntervalMs = 15_000;
 export class ManagedUnits {
   readonly #parts: ManagedUnitParts;
   readonly #markers: MarkerUpdates;
-  readonly #updates: GuardUpdates;
-  readonly exchange: GuardExchange;
+  readonly guard: GuardUpdates;
   readonly alarms: UnitAlarms;
   /** It is defined between `begin` and `close`. */
   #stopTimers: (() => void) | undefined;
@@ -38,40 +36,24 @@ export class ManagedUnits {
   constructor(parts: ManagedUnitParts) {
     this.#parts = parts;
     const { engine, channel } = parts;
-    const { self, peer: dest } = engine.node.options;
     this.#markers = new MarkerUpdates(parts.directories.runDir);
-    this.#updates = new GuardUpdates({
+    this.guard = new GuardUpdates({
       ...parts,
       resources: () => {
         if (!this.#isActive() || !engine.node.hostReady) return undefined;
         return engine.node.options.awaitsCib === true ? 'unknown' : unitResourcesOf(engine.node);
       },
       hasDatabase: () => hasDatabase(engine.node),
-      finished: () => {
-        this.afterStep();
-        if (this.#isActive()) this.exchange.announce();
-      },
+      changed: () => this.afterStep(),
     });
-    this.alarms = new UnitAlarms({ ...parts, self, updates: this.#updates });
-    this.exchange = new GuardExchange({
-      self,
-      updates: this.#updates,
-      peerName: dest,
-      peer: () => {
-        const { presence, generation } = engine.node.peer;
-        const hasGuard = engine.transport.peer?.capabilities.split(',').includes(unitGuardCapability) === true;
-        return presence === 'up' ? { generation, hasGuard } : undefined;
-      },
-      send: (text) => channel.send('unitguard', text),
-    });
-    channel.listen('unitguard', (text) => this.exchange.receive(text));
+    this.alarms = new UnitAlarms({ ...parts, self: channel.self, updates: this.guard });
   }
 
   /** Called once the node has booted. */
   begin(): void {
     const run = (): undefined => {
-      this.#updates.update();
-      this.exchange.announce();
+      this.guard.update();
+      this.guard.announce();
     };
     const stopFollowing = this.#parts.activity.follow({ intervalMs: followIntervalMs, run });
     const timer = setInterval(() => this.#check(), checkIntervalMs).unref();
@@ -94,7 +76,7 @@ export class ManagedUnits {
     if (marker === undefined) return;
     const { directories, engine } = this.#parts;
     setMarker(directories.runDir, marker, action === 'start');
-    for (const { first, next } of this.#updates.applied?.earlyStarts ?? [])
+    for (const { first, next } of this.guard.applied?.earlyStarts ?? [])
       if (first === marker && (action === 'start' || startRulesOf(engine.node).get(next) === 'refused'))
         setMarker(directories.runDir, next, action === 'start');
   }
@@ -103,14 +85,13 @@ export class ManagedUnits {
     if (!this.#isActive() || this.#parts.engine.node.options.awaitsCib === true) return;
     const rules = startRulesOf(this.#parts.engine.node);
     // The unit of a deleted resource is free at once, although its drop-in is removed only later.
-    for (const { marker } of this.#updates.applied?.resources ?? [])
-      if (!rules.has(marker)) rules.set(marker, 'allowed');
+    for (const { marker } of this.guard.applied?.resources ?? []) if (!rules.has(marker)) rules.set(marker, 'allowed');
     this.#markers.update(rules);
     this.alarms.update(rules);
   }
 
   report(): UnitGuardReport | undefined {
-    const { applied } = this.#updates;
+    const { applied } = this.guard;
     return applied && { isOn: applied.setting.isOn, units: applied.units.map(({ unit }) => unit) };
   }
 
@@ -119,15 +100,15 @@ export class ManagedUnits {
   }
 
   #check(): void {
-    const { progress, applied } = this.#updates;
+    const { progress, applied } = this.guard;
     const reloadedMs = this.#lastReloadMs();
     const hasUnits = applied?.resources.length !== 0 || hasDatabase(this.#parts.engine.node);
     const mayHaveChanged = reloadedMs !== this.#reloadedMs && hasUnits;
     this.#reloadedMs = reloadedMs;
     this.#markers.repair();
-    this.exchange.repeat();
+    this.guard.announce(true);
     void this.alarms.search();
-    if (mayHaveChanged || progress.kind === 'failed') this.#updates.repeat();
+    if (mayHaveChanged || progress.kind === 'failed') this.guard.repeat();
   }
 
   /** At each reload, systemd creates the output directories of its generators anew. */

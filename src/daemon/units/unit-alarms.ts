@@ -58,10 +58,12 @@ export class UnitAlarms {
 
   #raise(): void {
     const { self: node, updates, clock, activity, log } = this.#parts;
-    const { isOn } = updates.setting;
+    const { isOn } = updates.setting.current;
     const code = isOn ? 'unit-runs-outside-cluster' : 'unit-runs-unguarded';
     const problems: Problem[] = this.#running.map((unit) => ({ code, fields: { unit, node } }));
-    if (isOn && this.#failure !== undefined) problems.push(this.#failure);
+    // The administrator relies on a guard that the peer has turned on, although this node may lack it.
+    const isWanted = isOn || updates.setting.pending?.isOn === true;
+    if (isWanted && this.#failure !== undefined) problems.push(this.#failure);
     if (isOn) for (const fields of updates.applied?.unordered ?? []) problems.push({ code: 'unit-unordered', fields });
     const former = this.#alarms;
     this.#alarms = new Map();

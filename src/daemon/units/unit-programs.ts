@@ -25,14 +25,12 @@ const listArguments = ['list-units', '--plain', '--full', '--no-legend', '--stat
 
 export function unitPrograms(host: Pick<AgentHost, 'runHook'>): UnitPrograms {
   const guardProgram = productFile('dist/bin/unit-guard.js');
-  // The program of the previous daemon may still be running.
-  const fileName = `unit-guard-${randomUUID()}`;
   const run = (call: Pick<HookCall, 'file' | 'args' | 'timeoutMs'>): Promise<HookOutcome | undefined> =>
     new Promise((resolve) => host.runHook({ ...call, environment: {}, queue: unitGuardQueue, isQuiet: true }, resolve));
   return {
     async applyGuard(request) {
-      // The program replaces the request in this file by its result.
-      const file = join(request.runDir, fileName);
+      // The program replaces the request in this file by its result. An earlier one may still be running.
+      const file = join(request.runDir, `unit-guard-${randomUUID()}`);
       try {
         replacePlainFile(file, JSON.stringify(request), 0o600);
         const outcome = await run({ file: process.execPath, args: [guardProgram, file], timeoutMs: unitGuardWaitMs });

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { failure, success } from '../../../../src/core/base/result.ts';
-import { FailoverSetting } from '../../../../src/daemon/health/failover-setting.ts';
+import { failoverSetting } from '../../../../src/daemon/health/failover-setting.ts';
+import { TestLink } from '../../../support/peer-channel.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -13,16 +14,13 @@ interface Host {
 }
 
 function start(own: Host, other: Host) {
-  const setting = new FailoverSetting({
-    self: 'here',
-    peerName: 'there',
-    publish: (published) => Object.assign(own, { published }),
-    peer: () => other.absence ?? { published: other.published },
-    disk: {
-      read: async () => success(own.file),
-      remove: async () => success(undefined),
-      write: async (_, file) => (own.isBroken ? failure('disk-failed') : success(void Object.assign(own, { file }))),
-    },
+  const link = new TestLink('here', 'there', other.absence === 'outdated' ? '' : 'health');
+  if (other.absence === 'offline') link.peer.presence = 'silent';
+  link.channel.publish = (_, published) => void (published && Object.assign(own, { published }));
+  link.channel.publishedByPeer = () => other.published;
+  const setting = failoverSetting(link.channel, {
+    read: async () => success(own.file),
+    write: async (_, file) => (own.isBroken ? failure('disk-failed') : success(void Object.assign(own, { file }))),
   });
   void setting.load();
   setInterval(() => setting.update(), 500);
@@ -49,12 +47,21 @@ test.each(['offline', 'outdated'] as const)('a peer that was %s adopts the setti
   expect(two.published).toBe('1 on stored');
 });
 
-test('the setting applies on a failed disk, and is stored when the disk returns', async () => {
+test('a host with a failed disk follows the setting that its peer has stored, and stores it later', async () => {
   const [one, two]: [Host, Host] = [{}, { isBroken: true }];
   start(two, one);
-  expect(await start(one, two)(true)).toEqual(failure('health-failover-unconfirmed', { node: 'there' }));
+  expect(await start(one, two)(true)).toMatchObject({ value: { peer: { state: 'pending' } } });
   expect(two.published).toBe('1 on pending');
   two.isBroken = false;
-  await vi.advanceTimersByTimeAsync(1000);
+  await vi.advanceTimersByTimeAsync(5000);
   expect(two.published).toBe('1 on stored');
+});
+
+test('a command that cannot store the setting changes nothing, also when the disk returns', async () => {
+  const [one, two]: [Host, Host] = [{ isBroken: true }, {}];
+  start(two, one);
+  expect(await start(one, two)(true)).toEqual(failure('health-failover-unconfirmed', { node: 'here' }));
+  one.isBroken = false;
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect([one, two]).toEqual([{ isBroken: false }, {}]);
 });

@@ -1,9 +1,11 @@
 /** A unit that was still starting gets its proper request later. */
+
 import { expect, it } from 'vitest';
 import { success } from '../../../../src/core/base/result.ts';
 import type { ClientRequest } from '../../../../src/core/network/client-request.ts';
 import { LateRequests } from '../../../../src/daemon/requests/late-requests.ts';
-import { RequestSetting } from '../../../../src/daemon/requests/setting.ts';
+import { requestSetting } from '../../../../src/daemon/requests/setting.ts';
+import { TestLink } from '../../../support/peer-channel.ts';
 
 const unit = 'shop.service';
 const tcp = { url: 'tcp://192.0.2.9:8080', accepts: 'any' } as const;
@@ -16,7 +18,8 @@ async function boot(first: ClientRequest | undefined, awaited = [unit]) {
   const group = { key: 'shop', ownership: 'running', configuration: { resources } };
   const node = () => ({ groups: [group], options: {}, attributes: { peerHidden: new Map() } }) as never;
   const disk = { read: async () => success(undefined), write: async () => success(undefined) };
-  const setting = new RequestSetting({ disk, node, hasPeer: () => false, publish() {} });
+  const setting = requestSetting(new TestLink('node1', 'node2').channel, disk);
+  await setting.load();
   await setting.change(first ? [{ unit, ...first }] : [], awaited);
   let nowMs = 0;
   const host = {

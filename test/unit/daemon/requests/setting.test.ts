@@ -1,38 +1,94 @@
-/** The list of requests reaches the peer's disk, and the newer list wins. */
-import { expect, it } from 'vitest';
-import { success } from '../../../../src/core/base/result.ts';
-import { RequestSetting } from '../../../../src/daemon/requests/setting.ts';
+/** The list of requests takes effect when it is stored, reaches the peer's disk, and the newer list wins. */
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { failure, success } from '../../../../src/core/base/result.ts';
+import type { UnitRequest } from '../../../../src/core/network/client-request.ts';
+import { requestSetting } from '../../../../src/daemon/requests/setting.ts';
+import { linkedPair, TestLink } from '../../../support/peer-channel.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+const pass = (seconds: number) => vi.advanceTimersByTimeAsync(seconds * 1000);
 
 const requests = [{ unit: 'web.service', url: 'http://192.0.2.9/', accepts: 'any' }] as const;
-const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const others = [{ ...requests[0], unit: 'xmpp.service' }] as const;
 
-function boot(peerHidden = new Map<string, string>(), files = new Map<string, Uint8Array>()) {
-  const published = new Map<string, string>();
-  const setting = new RequestSetting({
-    disk: {
-      read: async (name) => success(files.get(name)),
-      write: async (name, bytes) => success(void files.set(name, bytes)),
+function boot(link = new TestLink('node1', 'node2'), file?: string) {
+  const disk = { file, isFull: false, hang: Promise.resolve() };
+  const setting = requestSetting(link.channel, {
+    read: async () => success(disk.file === undefined ? undefined : Buffer.from(disk.file)),
+    async write(_, bytes) {
+      await disk.hang;
+      if (!disk.isFull) disk.file = Buffer.from(bytes).toString();
+      return disk.isFull ? failure('disk-full') : success(undefined);
     },
-    node: () => ({ attributes: { peerHidden } }) as never,
-    hasPeer: () => false,
-    publish: (name, value) => void published.set(name, value),
   });
-  setting.load();
-  return { setting, published, files };
+  void setting.load();
+  setInterval(() => setting.update(), 500);
+  const change = async (list: readonly UnitRequest[]) => (await Promise.all([setting.change(list), pass(50)]))[0];
+  return { setting, link, disk, change };
+}
+
+function pair() {
+  const [one, two] = linkedPair('requests');
+  return [boot(one), boot(two)] as const;
 }
 
 it('is adopted by a node that joins later, survives its restart, and does not return after a removal', async () => {
-  const first = boot();
-  expect(await first.setting.change(requests)).toEqual(success({ requests, isOnPeer: false }));
-  const second = boot(first.published);
-  expect(second.setting.current()).toEqual(requests);
-  await settled();
-  const alone = boot(undefined, second.files);
-  await settled();
-  expect(alone.setting.current()).toEqual(requests);
-  await alone.setting.change([]);
-  const rejoined = boot(first.published, second.files);
-  rejoined.setting.current();
-  await settled();
-  expect(rejoined.setting.current()).toEqual([]);
+  const [first, second] = [boot(), boot()];
+  expect(await first.change(requests)).toEqual(success({ requests, isOnPeer: false }));
+  second.link.other = first.link;
+  await pass(1);
+  const restarted = boot(undefined, second.disk.file);
+  await pass(1);
+  expect(restarted.setting.current()).toEqual(requests);
+  await restarted.change([]);
+  restarted.link.other = first.link;
+  await pass(1);
+  expect(restarted.setting.current()).toEqual([]);
+});
+
+it('stores and announces the text of release 1.2.0, which that release compares with its own', async () => {
+  const [one, two] = pair();
+  expect(await one.change(requests)).toEqual(success({ requests, isOnPeer: true }));
+  const text = '{"serial":1,"requests":[{"unit":"web.service","url":"http://192.0.2.9/","accepts":"any"}]}';
+  for (const { disk, link } of [one, two]) expect([disk.file, link.hidden.get('#host-requests')]).toEqual([text, text]);
+});
+
+it('changes nothing if the disk is full', async () => {
+  const [one, two] = pair();
+  one.disk.isFull = true;
+  expect(await one.change(requests)).toEqual(failure('disk-full'));
+  one.disk.isFull = false;
+  await pass(60);
+  expect([one.setting.current(), two.setting.current()]).toEqual([[], []]);
+});
+
+it('changes nothing if the write ends only after the command has failed', async () => {
+  const [one, two] = pair();
+  await one.change(requests);
+  one.disk.hang = new Promise((resolve) => setTimeout(resolve, 100_000));
+  for (const _attempt of [1, 2])
+    expect(await one.change([])).toMatchObject({ problem: { code: 'requests-unconfirmed' } });
+  await pass(60);
+  expect([one.setting.current(), two.setting.current(), one.disk.file]).toEqual([requests, requests, two.disk.file]);
+});
+
+it('takes effect on a full peer only when a later write succeeds', async () => {
+  const [one, two] = pair();
+  two.disk.isFull = true;
+  expect(await one.change(requests)).toEqual(success({ requests, isOnPeer: false }));
+  expect(two.setting.current()).toEqual([]);
+  two.disk.isFull = false;
+  await pass(6);
+  expect([two.setting.current(), two.disk.file]).toEqual([requests, one.disk.file]);
+});
+
+it('fails the command that loses against a simultaneous one on the peer', async () => {
+  const [one, two] = pair();
+  await pass(1);
+  expect(await Promise.all([one.setting.change(requests), two.change(others)])).toMatchObject([
+    { ok: false },
+    { ok: true },
+  ]);
+  expect([one.setting.current(), two.setting.current()]).toEqual([others, others]);
 });

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { failure, success } from '../../../../src/core/base/result.ts';
+import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { Activity } from '../../../../src/daemon/activity.ts';
 import { ManagedUnits } from '../../../../src/daemon/units/managed-units.ts';
 import { markerDirectory, setMarker } from '../../../../src/io/agents/start-markers.ts';
@@ -23,9 +24,9 @@ class TestNode {
     hostReady: true,
     peer: { presence: 'up', generation: 1 },
   };
-  readonly transport = { peer: { capabilities: 'unitguard' } };
   readonly link = new TestLink('here', 'there', 'unitguard');
   isDiskFull = false;
+  isSystemdBroken = false;
   running = async (): Promise<string[] | undefined> => [];
   readonly units: ManagedUnits = new ManagedUnits({
     engine: this as never,
@@ -37,7 +38,7 @@ class TestNode {
     programs: {
       findRunning: () => this.running(),
       applyGuard: async ({ setting, resources }) =>
-        this.isDiskFull
+        this.isDiskFull || (this.isSystemdBroken && resources !== 'unknown')
           ? failure('unit-guard-failed', { reason: 'ENOSPC' })
           : success({
               setting,
@@ -66,7 +67,7 @@ class TestNode {
   }
 
   async command(isOn: boolean) {
-    const answer = this.units.exchange.change(isOn);
+    const answer = this.units.guard.change(isOn);
     await pass(130);
     return answer;
   }
@@ -140,7 +141,7 @@ it('frees a deleted unit at once, but none while the CIB is unknown', async () =
 it('takes the command on both nodes at once, before the pair has a CIB', async () => {
   const nodes = pair();
   for (const { node } of nodes) node.options.awaitsCib = true;
-  const answers = Promise.all(nodes.map(({ units }) => units.exchange.change(true)));
+  const answers = Promise.all(nodes.map(({ units }) => units.guard.change(true)));
   await pass(130);
   expect(await answers).toMatchObject([{ value: { units: [] } }, { value: { units: [] } }]);
 });
@@ -177,20 +178,46 @@ it('changes both nodes with one command, from either node', async () => {
 
 it('sends nothing to an earlier release, which adopts the setting after its upgrade', async () => {
   const [one, other] = pair();
-  one.transport.peer.capabilities = 'history';
+  one.link.capabilities = 'history';
   expect(await one.command(true)).toMatchObject({ value: { peer: { state: 'outdated' } } });
   expect(other.units.report()?.isOn).toBe(false);
-  one.transport.peer.capabilities = 'history,unitguard';
+  one.link.capabilities = 'history,unitguard';
   await pass(16);
   expect(other.units.report()?.isOn).toBe(true);
 });
 
-it('fails the command if the peer cannot write, and completes the change when it can', async () => {
+it.each([true, false])('keeps the guard of a peer that cannot store isOn=%s as it is, with an alarm', async (isOn) => {
   const [one, other] = pair();
+  await one.command(!isOn);
   other.isDiskFull = true;
-  expect(await one.command(true)).toEqual(failure('unit-guard-unconfirmed', { node: 'there' }));
-  expect(other.alarms()).toEqual(['unit-guard-failed']);
+  expect(await one.command(isOn)).toMatchObject({ value: { isOn, peer: { state: 'pending' } } });
+  expect([other.alarms(), other.units.report()?.isOn]).toEqual([['unit-guard-failed'], !isOn]);
   other.isDiskFull = false;
   await pass(16);
-  expect([other.alarms(), other.units.report()?.isOn]).toEqual([[], true]);
+  expect([other.alarms(), other.units.report()?.isOn]).toEqual([[], isOn]);
+});
+
+it.each(['isDiskFull', 'isSystemdBroken'] as const)('changes nothing if the command fails, with %s', async (fault) => {
+  const [one, other] = pair();
+  await one.command(true);
+  one[fault] = true;
+  expect(await one.command(false)).toMatchObject({ problem: { code: 'unit-guard-failed' } });
+  one[fault] = false;
+  await pass(60);
+  expect([one.units.report()?.isOn, other.units.report()?.isOn, one.alarms()]).toEqual([true, true, []]);
+});
+
+it('exchanges the texts of release 1.2.0', async () => {
+  const one = new TestNode();
+  await pass(1);
+  one.link.receive(messageOf('pbhistory', { unitguard: '4 on pending' }));
+  await pass(1);
+  const texts = ['4 on pending', '4 on applied'];
+  expect(one.link.sent).toEqual(texts.map((unitguard) => messageOf('pbhistory', { unitguard })));
+  const answer = one.units.guard.change(false);
+  await pass(1);
+  expect(one.link.sent.at(-1)).toEqual(messageOf('pbhistory', { unitguard: '5 off applied' }));
+  one.link.receive(messageOf('pbhistory', { unitguard: '5 off applied' }));
+  await pass(1);
+  expect(await answer).toMatchObject({ value: { peer: { state: 'applied' } } });
 });
