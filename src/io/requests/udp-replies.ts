@@ -4,6 +4,7 @@
  */
 import type { Listener } from '../system/listening-ports.ts';
 import { queryDns } from './dns-query.ts';
+import { notesAskedAddress } from './packet-info.ts';
 
 /** DHCP, SNMP traps, syslog, SSDP and mDNS, whose clients expect no reply from a certain address. */
 const indifferentPorts: readonly number[] = [67, 68, 162, 514, 546, 547, 1900, 5353];
@@ -12,7 +13,9 @@ export const isWildcardUdp = ({ protocol, address, port }: Listener): boolean =>
   protocol === 'udp' && ['*', '0.0.0.0', '::'].includes(address) && !indifferentPorts.includes(port);
 
 export const unprovenPorts = (listeners: readonly Listener[]): number[] =>
-  [...new Set(listeners.filter((one) => isWildcardUdp(one) && !one.isPublished).map(({ port }) => port))].slice(0, 8);
+  [...new Set(listeners.filter((one) => isWildcardUdp(one) && !one.isPublished).map(({ port }) => port))]
+    .slice(0, 8)
+    .filter((port) => port === 53 || !notesAskedAddress(port));
 
 /** Returns the ports that may reply from the wrong address. A DNS server is tested with a second loopback address. */
 export async function doubtfulUdpPorts(listeners: readonly Listener[]): Promise<number[]> {

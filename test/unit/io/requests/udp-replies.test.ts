@@ -6,6 +6,7 @@ import { queryDns } from '../../../../src/io/requests/dns-query.ts';
 import { proposeRequest } from '../../../../src/io/requests/propose.ts';
 import { sendRequest } from '../../../../src/io/requests/send.ts';
 import { doubtfulUdpPorts, udpWarnings } from '../../../../src/io/requests/udp-replies.ts';
+import { intBytes, libc } from '../../../../src/io/system/libc.ts';
 
 const address = '127.0.0.2';
 const timeouts = { connectMs: 20_000, answerMs: 20_000 };
@@ -64,6 +65,23 @@ it("proposes and passes a DNS request on the server's own host, so that nothing 
   expect(request?.url).toBe(`dns://${address}:${port}`);
   expect(await sendRequest({ ...request!, address }, timeouts)).toBeUndefined();
 });
+
+it.each([
+  ['udp4', 0, 8],
+  ['udp6', 41, 49],
+] as const)(
+  'stops warning of a %s server once it asks the kernel for the address of each packet',
+  async (type, level, option) => {
+    const socket = createSocket(type);
+    onTestFinished(() => void socket.close());
+    await new Promise<void>((resolve) => socket.bind(0, resolve));
+    const listeners = [{ protocol: 'udp' as const, address: '*', port: socket.address().port }];
+    expect(await doubtfulUdpPorts(listeners)).toEqual([socket.address().port]);
+    const handle = Object.getOwnPropertySymbols(socket).map((key) => (socket as never)[key]?.['handle']);
+    expect(libc()!.setsockopt(handle.find(Boolean)!['fd'], level, option, intBytes(1), 4)).toBe(0);
+    expect(await doubtfulUdpPorts(listeners)).toEqual([]);
+  },
+);
 
 it('warns only of wildcard ports whose clients expect a reply, and names the setting', async () => {
   const udp = (bound: string, port: number) => ({ protocol: 'udp' as const, address: bound, port });
