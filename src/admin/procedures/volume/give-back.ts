@@ -7,9 +7,10 @@ import { markerPath } from '../../../core/volume/settings.ts';
 import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { dropInPath } from '../../../io/agents/unit-drop-in.ts';
+import { lockDirectory } from '../../../io/files/directory-lock.ts';
 import { systemctl } from '../init/host-changes.ts';
 import { runEach, runProgram } from '../init/systemd.ts';
-import type { NodeStep, StepTable } from '../runner/node-steps.ts';
+import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { runningPair } from '../runner/running-pair.ts';
 import { waitFor } from '../runner/wait.ts';
 import { eraseSignatures, examineDisk, type Metadata, readMetadata } from './disks.ts';
@@ -63,6 +64,34 @@ async function readReleased(node: string, { disks, uuid }: ConfiguredVolume): Pr
 }
 
 const peerWaitMs = 30_000;
+const lockWaitMs = 3 * peerWaitMs;
+
+async function mountIfCurrent({ node, ...directories }: NodeContext, volume: KeptVolume): Promise<Result<unknown>> {
+  const { id, minor, directory, disks } = volume;
+  const [peer = '', device = ''] = Object.entries(disks).find(([name]) => name !== node) ?? [];
+  // A refusal must outlast a boot, because the administrator is told to use the peer's copy.
+  const refusal = `${directories.stateDir}/volume-refused-${volume.uuid}`;
+  const markers = [markerPath(directories.runDir, minor, 'attached'), refusal].filter((path) => existsSync(path));
+  const hasMarker = markers.length > 0;
+  // The read also fails if an earlier attempt has mounted the disk.
+  const read = await readReleased(node, volume);
+  const own = read.ok ? read.value : undefined;
+  const pair = runningPair(directories, [node, peer], 'remove');
+  const steady = { pair, interrupted: new AbortController().signal };
+  const ask = (): Promise<Result<Metadata | undefined>> => pair.on(peer, giveBackSteps).readReleased(volume);
+  const theirs = own && (hasMarker || own.wasPrimary) ? await waitFor(steady, peerWaitMs, ask) : undefined;
+  const other = theirs?.ok ? theirs.value : undefined;
+  if (mayLackWrites(hasMarker, own, other)) {
+    replaceDurably(refusal, '', 0o644);
+    return failure('volume-kept-disk-failed', { id, node, peer, device, directory });
+  }
+  // This disk alone cannot tell a power cut from its own failure, after which the writes went only to the peer.
+  if (own?.wasPrimary && other === undefined)
+    return failure('volume-kept-disk-unverified', { id, node, peer, device: disks[node]!, directory });
+  // The mount erases the metadata, so a repetition of this step could not overrule a marker again.
+  for (const path of markers) removeDurably(path);
+  return mountAlone(node, volume, read);
+}
 
 export const giveBackSteps: StepTable<{
   readonly mountAlone: NodeStep<KeptVolume, unknown>;
@@ -73,30 +102,12 @@ export const giveBackSteps: StepTable<{
   on: ({ node, ...directories }) => ({
     readReleased: (volume) => readReleased(node, volume),
     async mountAlone(volume) {
-      const { id, minor, directory, disks } = volume;
-      const [peer = '', device = ''] = Object.entries(disks).find(([name]) => name !== node) ?? [];
-      // A refusal must outlast a boot, because the administrator is told to use the peer's copy.
-      const refusal = `${directories.stateDir}/volume-refused-${volume.uuid}`;
-      const markers = [markerPath(directories.runDir, minor, 'attached'), refusal].filter((path) => existsSync(path));
-      const hasMarker = markers.length > 0;
-      // The read also fails if an earlier attempt has mounted the disk.
-      const read = await readReleased(node, volume);
-      const own = read.ok ? read.value : undefined;
-      const pair = runningPair(directories, [node, peer], 'remove');
-      const steady = { pair, interrupted: new AbortController().signal };
-      const ask = (): Promise<Result<Metadata | undefined>> => pair.on(peer, giveBackSteps).readReleased(volume);
-      const theirs = own && (hasMarker || own.wasPrimary) ? await waitFor(steady, peerWaitMs, ask) : undefined;
-      const other = theirs?.ok ? theirs.value : undefined;
-      if (mayLackWrites(hasMarker, own, other)) {
-        replaceDurably(refusal, '', 0o644);
-        return failure('volume-kept-disk-failed', { id, node, peer, device, directory });
-      }
-      // This disk alone cannot tell a power cut from its own failure, after which the writes went only to the peer.
-      if (own?.wasPrimary && other === undefined)
-        return failure('volume-kept-disk-unverified', { id, node, peer, device: disks[node]!, directory });
-      // The mount erases the metadata, so a repetition of this step could not overrule a marker again.
-      for (const path of markers) removeDurably(path);
-      return mountAlone(node, volume, read);
+      // After a boot of both hosts, the resumed command and this host's own hand-over can both get here.
+      const folder = `${directories.runDir}/volume-removal`;
+      makeDirectoryDurably(folder, 0o700);
+      const lock = await lockDirectory(folder, lockWaitMs);
+      if (lock === undefined) return failure('procedure-busy', { node });
+      return mountIfCurrent({ node, ...directories }, volume).finally(lock.release);
     },
     async unlock({ directory }) {
       // It fails if the folder is missing, or its file system has no such attribute.

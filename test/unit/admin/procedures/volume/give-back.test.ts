@@ -17,9 +17,15 @@ vi.mock('../../../../../src/admin/procedures/runner/running-pair.ts', () => ({
 vi.mock('../../../../../src/admin/procedures/runner/wait.ts', () => ({
   waitFor: (_: unknown, __: number, look: () => unknown) => look(),
 }));
+const mounts = vi.hoisted(() => ({ now: 0, most: 0 }));
 // The first program of the mount fails, so nothing on this machine changes.
 vi.mock('../../../../../src/admin/procedures/init/systemd.ts', () => ({
-  runProgram: async () => ({ ok: false, problem: { code: 'mount-begun' } }),
+  async runProgram() {
+    mounts.most = Math.max(mounts.most, ++mounts.now);
+    await new Promise((resolve) => setTimeout(resolve, 5));
+    mounts.now -= 1;
+    return { ok: false, problem: { code: 'mount-begun' } };
+  },
 }));
 
 function withMarker(own?: Metadata, peer?: Metadata): { marker: string; mount(): Promise<unknown> } {
@@ -80,6 +86,12 @@ it('mounts a disk that was stopped cleanly without the peer', async () => {
   rmSync(marker);
   found.isAway = true;
   expect(await mount()).toMatchObject({ problem: { code: 'mount-begun' } });
+});
+
+it('lets two runs mount one after the other', async () => {
+  const { mount } = withMarker(copy(8n), copy(8n));
+  expect(await Promise.all([mount(), mount()])).toMatchObject(Array(2).fill({ problem: { code: 'mount-begun' } }));
+  expect(mounts.most).toBe(1);
 });
 
 const copy = (current: bigint, base = 0n, wasPrimary = false) => ({
