@@ -15,13 +15,15 @@ export type IsLocal = (path: string) => boolean;
 /** A container engine's own files follow from its images, but those of its volumes do not. */
 const ofTheHost =
   /^\/(proc|sys|dev|var\/(log|lib\/(systemd|sss|heartbeat|docker|containerd|containers|cni)))\/(?!(storage\/)?volumes\/[^/]+\/_data\/)/;
+/** Each host fetches or computes these again: Postfix's TLS state, and the DNS root's key. */
+const regenerated = /^\/var\/lib\/(postfix\/|unbound\/root\.key)/;
 const dispensableFolder = /\/([^/]*cache[^/]*|([^/]*[._-])?te?mp|logs?)\//i;
 const dispensableFile = /[._-](log[.-][^/]*|pid|lo?ck|te?mp|swp)$|\/(lock|pid)$/i;
 
 export const isData = (file: string): boolean =>
   file.startsWith('/') &&
   ![isVolatile, isLog].some((test) => test(file)) &&
-  ![ofTheHost, dispensableFolder, dispensableFile].some((pattern) => pattern.test(file));
+  ![ofTheHost, regenerated, dispensableFolder, dispensableFile].some((pattern) => pattern.test(file));
 
 export const entryAt = (path: string): Stats | undefined =>
   orElse(undefined, () => lstatSync(path, { throwIfNoEntry: false }));

@@ -30,6 +30,8 @@ it.each([
   '/run/shop/state',
   '/var/lib/shop/shop.pid',
   '/var/lib/shop/LOCK',
+  '/var/lib/postfix/prng_exch',
+  '/var/lib/unbound/root.key.711-0-55d0',
   '/var/lib/containers/storage/db.sql',
   'socket:[4711]',
 ])('does not count %s', (file) => expect(isData(file)).toBe(false));
