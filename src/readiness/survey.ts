@@ -1,7 +1,5 @@
 /** Collects what all checks need to know about this host, with as few calls of systemctl as possible. */
 
-import { lstatSync, readlinkSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
 import { mountPointOf, traitsOf } from '../core/agent-kit/traits.ts';
 import { readOcfParameters } from '../io/agents/ocf-parameters.ts';
 import { markerOf } from '../io/agents/start-markers.ts';
@@ -10,9 +8,9 @@ import { hasSystemd } from '../io/agents/unit-drop-in.ts';
 import { unitOf } from '../io/agents/unit-lookup.ts';
 import type { CheckRequest } from '../protocol/readiness.ts';
 import type { Host, Service } from './check.ts';
+import { afterLinks, isBelow } from './links.ts';
 import { propertyOf, showUnits } from './unit-properties.ts';
 
-const linksMax = 40;
 const subunitDepthMax = 3;
 
 export async function surveyHost(request: CheckRequest): Promise<Host> {
@@ -58,28 +56,4 @@ function subunitsOf({ unit, properties }: Service): readonly string[] {
   const text = [...properties].map(([name, [value]]) => `${name}=${value}`).join('\n');
   const { subunits, instancePrefix } = parseUnitDefinition(unit, text);
   return instancePrefix === undefined ? subunits : [];
-}
-
-const isBelow = (path: string, mounts: readonly string[]): boolean =>
-  mounts.some((mount) => `${path}/`.startsWith(mount));
-
-/** Unlike realpath, this also follows a link whose target is not mounted, and does not enter the mounts. */
-export function afterLinks(path: string, mounts: readonly string[], links = 0): string {
-  const names = resolve('/', path).split('/');
-  let reached = '/';
-  for (const [at, name] of names.entries()) {
-    reached = join(reached, name);
-    const target = links < linksMax && !isBelow(reached, mounts) ? linkTarget(reached) : undefined;
-    if (target !== undefined)
-      return afterLinks(resolve(dirname(reached), target, ...names.slice(at + 1)), mounts, links + 1);
-  }
-  return reached;
-}
-
-function linkTarget(path: string): string | undefined {
-  try {
-    return lstatSync(path).isSymbolicLink() ? readlinkSync(path) : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { runtimePrefix } from '../../core/base/compose-unit.ts';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
@@ -24,7 +25,7 @@ export const parseSurveyOrder: JsonParser<SurveyOrder> = jsonParser({ type: 'obj
 const parseServices: JsonParser<SurveyedService[]> = jsonParser({ type: 'array', items: { type: 'object' } });
 
 const runsDocker = /path=(\S*\/)?docker(-compose)? /;
-const isGenerated = (runtimeDirectory: string): boolean => runtimeDirectory.startsWith('pairbeat-compose-');
+const isGenerated = (runtimeDirectory: string): boolean => runtimeDirectory.startsWith(runtimePrefix);
 
 export function servicePrograms(host: Pick<AgentHost, 'runHook'>, runDir: string): ServicePrograms {
   const program = productFile('dist/bin/service-survey.js');

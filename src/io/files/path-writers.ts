@@ -2,8 +2,8 @@
  * Finds out who else can change a file, or what its path leads to. Root, the user of this process and the user `uid` do
  * not count. The path is walked one name at a time through open directories, so the facts are those of the opened file.
  */
-import { closeSync, constants, fstatSync, lstatSync, openSync, readlinkSync, type Stats } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { closeSync, constants, existsSync, fstatSync, lstatSync, openSync, readlinkSync, type Stats } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { libc } from '../system/libc.ts';
 import { O_PATH } from './plain-file.ts';
 
@@ -38,6 +38,14 @@ export function otherWriter(status: Permissions, uid?: number, name = 'it'): str
   if ((status.mode & 0o002) !== 0) return `every user may write to ${name}`;
   const isForeignGroup = status.gid !== 0 && status.gid !== process.getegid?.();
   return (status.mode & 0o020) !== 0 && isForeignGroup ? `group ${status.gid} may write to ${name}` : undefined;
+}
+
+/** Returns the nearest parent in which a user other than root could replace the path. */
+export function foreignParent(path: string): string | undefined {
+  const parent = dirname(path);
+  if (parent === path) return undefined;
+  const { uid = 0, mode = 0 } = existsSync(parent) ? lstatSync(parent) : {};
+  return uid !== 0 || (mode & 0o022) !== 0 ? parent : foreignParent(parent);
 }
 
 /** With an access control list, the group's bits are the most that any listed user may do. */

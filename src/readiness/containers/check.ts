@@ -3,6 +3,7 @@ import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { findingCodes, type ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
 import { propertyOf, showUnits, type UnitProperties } from '../unit-properties.ts';
+import type { Access } from './engine.ts';
 import { type Container, containerFault, EngineError, findImage, type Image, type Project } from './engine.ts';
 import { mountedPaths } from './mounts.ts';
 import { isDockerStopped, type Workload, workloadOf } from './workload.ts';
@@ -69,9 +70,9 @@ export async function containersOfService(service: Service): Promise<readonly Co
   return one?.containers ?? [];
 }
 
-export async function writableMountsOf(service: Service): Promise<string[]> {
+export async function containerMountsOf(service: Service, access: Access): Promise<string[]> {
   const [one] = await surveyContainers([service], showUnits).catch(() => []);
-  return mountedPaths(one?.containers ?? [], one?.project);
+  return mountedPaths(one?.containers ?? [], one?.project, access);
 }
 
 const projectsOf = (surveys: readonly Survey[]): Projects =>

@@ -1,7 +1,7 @@
 /** Runs Compose as root for the file that `pairbeat add service` or `init` was given. */
-import { existsSync, lstatSync, readlinkSync, realpathSync, type Stats } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
-import { orElse } from '../../io/health/kernel-files.ts';
+import { existsSync, lstatSync, realpathSync, type Stats } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { throughLinks } from '../links.ts';
 import { type ProgramEnd, runProgram } from '../program.ts';
 import { textOf } from '../units/unit-files.ts';
 import { buildPaths, type Engine, EngineError } from './engine.ts';
@@ -17,18 +17,9 @@ export const projectFiles: readonly string[] = [...defaultNames, ...companions];
 
 export const docker: Engine = (args, timeout = 10_000) => runProgram('docker', args, { timeout });
 
-const linksMax = 40;
-
 const withParents = (path: string): string[] => (path === '/' ? [path] : [path, ...withParents(dirname(path))]);
 
 const nearest = (path: string): string => withParents(path).find(existsSync)!;
-
-/** Adds the path through each link on the way, because its target may be missing, or another link. */
-function withLinks(path: string, hops: number = 0): string[] {
-  const link = withParents(path).findLast((one) => orElse(false, () => lstatSync(one).isSymbolicLink()));
-  if (link === undefined || hops >= linksMax) return [path];
-  return [path, ...withLinks(join(resolve(dirname(link), readlinkSync(link)), relative(link, path)), hops + 1)];
-}
 
 /** Judges the file, its companions and the `named` paths. A member of the group docker can become root in any case. */
 export function untrustedPath(file: string, named: readonly string[] = []): string | undefined {
@@ -44,7 +35,7 @@ export function untrustedPath(file: string, named: readonly string[] = []): stri
   // The group's bits also show an access control list, so those of root's group are not trusted.
   const gids = [Number(dockerGid), ...ownGroups.map(([, , gid]) => Number(gid))];
   const paths = [file, ...companions.map((name) => join(dirname(file), name)), ...named].flatMap((path) =>
-    withLinks(path),
+    throughLinks(path),
   );
   const folders = paths.filter((path) => !existsSync(`${path}/`)).map((path) => realpathSync(nearest(dirname(path))));
   const isOpen = (path: string, status: Stats): boolean => {
@@ -66,6 +57,12 @@ function trust(file: string, named?: readonly string[]): void {
 
 const namesFiles = /\b(include|extends|env_file|label_file)["']?\s*:|COMPOSE_(FILE|ENV_FILES)/;
 const strace = ['strace', '-f', '-qq', '-xx', '--seccomp-bpf', '--trace=%file', '--signal=none'];
+
+/** Compose parses an included file before that is known to be trusted, so it gets root's right to read, and no other. */
+const asReader = [
+  ...['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups', '--no-new-privs'],
+  ...['--inh-caps=+dac_read_search', '--ambient-caps=+dac_read_search'],
+];
 
 /** Compose reports no included file. Unlike fanotify, strace also shows the links and the optional files that are missing. */
 function tracedPaths(end: ProgramEnd, cwd: string): string[] {
@@ -97,8 +94,14 @@ export const composeOf =
     const text = [file, ...companions.map((one) => join(cwd, one))].map((path) => textOf(path)).join('\n');
     const isTraced = namesFiles.test(text);
     if (isTraced || text.includes('build')) {
-      const end = await run([...(isTraced ? strace : []), 'docker'], ['config', '--format', 'json']);
-      if (isTraced) trust(file, tracedPaths(end, cwd));
+      const configure = async (prefix: readonly string[]): Promise<ProgramEnd> => {
+        const end = await run([...prefix, 'docker'], ['config', '--format', 'json']);
+        if (isTraced) trust(file, tracedPaths(end, cwd));
+        return end;
+      };
+      const first = await configure(isTraced ? [...strace, ...asReader] : []);
+      // Only root can store a remote file that the project includes.
+      const end = isTraced && first.kind === 'exited' && first.exitCode !== 0 ? await configure(strace) : first;
       // The trace is no message for a user, so the command itself reports a broken project.
       if (end.kind === 'exited') trust(file, buildPaths(end.output));
       else return end;

@@ -26,6 +26,7 @@ export interface Container {
   readonly published: readonly Listener[];
   /** The paths on the host of its writable bind mounts and volumes. */
   readonly writable: readonly string[];
+  readonly readOnly?: readonly string[];
 }
 
 export interface ProjectService {
@@ -38,16 +39,19 @@ export interface ProjectService {
   readonly mayComplete: boolean;
 }
 
+export type Access = 'writable' | 'readOnly';
+
 /** A bind mount has only a path. A named volume has one only if it binds that folder. */
-export interface WritableMount {
+export interface DeclaredMount {
   readonly path?: string | undefined;
   readonly volume?: string;
+  readonly access: Access;
 }
 
 export interface Project {
   readonly name: string;
   readonly services: readonly ProjectService[];
-  readonly mounts?: readonly WritableMount[];
+  readonly mounts?: readonly DeclaredMount[];
 }
 
 export interface Image {
@@ -118,6 +122,7 @@ function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings, Mou
     isUnhealthy: State.Health?.Status === 'unhealthy',
     policy: (policy || 'no') + (retries ? `:${retries}` : ''),
     writable: (Mounts ?? []).flatMap(({ Source, RW }) => (RW && Source) || []),
+    readOnly: (Mounts ?? []).flatMap(({ Source, RW }) => (!RW && Source) || []),
     published: Object.entries(NetworkSettings?.Ports ?? {}).flatMap(([port, bindings]) =>
       (port.endsWith('/sctp') ? [] : (bindings ?? [])).map(({ HostIp, HostPort }) => ({
         protocol: port.endsWith('/udp') ? ('udp' as const) : ('tcp' as const),
@@ -174,14 +179,15 @@ export function buildPaths(output: string): string[] {
 }
 
 /** A volume with another driver or other options has its data elsewhere, such as on an NFS server. */
-const mountsOf = ({ services, volumes }: Configuration): WritableMount[] =>
+const mountsOf = ({ services, volumes }: Configuration): DeclaredMount[] =>
   Object.values(services)
     .flatMap((service) => service.volumes ?? [])
-    .flatMap(({ type, source, read_only }): WritableMount | [] => {
-      if (read_only || !source) return [];
-      if (type !== 'volume') return type === 'bind' ? { path: source } : [];
+    .flatMap(({ type, source, read_only }): DeclaredMount | [] => {
+      if (!source) return [];
+      const access = read_only ? 'readOnly' : 'writable';
+      if (type !== 'volume') return type === 'bind' ? { path: source, access } : [];
       const { name = source, driver = 'local', driver_opts: { device, o = '' } = {} } = volumes?.[source] ?? {};
-      return driver === 'local' && (!device || /\br?bind\b/.test(o)) ? { volume: name, path: device } : [];
+      return driver === 'local' && (!device || /\br?bind\b/.test(o)) ? { volume: name, path: device, access } : [];
     });
 
 /** Compose applies the override file, `.env` and the profiles. It needs no engine for that. */

@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isWithin } from '../../core/kept-files/entries.ts';
 import type { Acceptance, ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
-import { writableMountsOf } from '../containers/check.ts';
+import { containerMountsOf } from '../containers/check.ts';
 import { propertyOf } from '../unit-properties.ts';
 import { choicesText, localDisks, namedFoldersMax, outermost } from './choices.ts';
 import type { ClosedFile, ClosedFiles } from './closed-files.ts';
@@ -35,7 +35,7 @@ async function foldersOf(service: Service, closed: readonly ClosedFile[], isLoca
       : unit === nameOf(service);
   const written = closed.filter((file) => isOwn(file) && isLocal(file.path)).map(({ path }) => withFolder(path));
   // The engine, and not the unit, has the processes of a container.
-  const mounted = (isActive ? await writableMountsOf(service) : [])
+  const mounted = (isActive ? await containerMountsOf(service, 'writable') : [])
     .flatMap((source) => (isLocal(source) ? mountedData(source) : []))
     .filter(({ file }) => isLocal(file));
   const present = (isActive ? presentData(properties, isLocal) : []).map((one) => ({

@@ -1,9 +1,9 @@
 /** Finds the folders for which an administrator has not chosen what a failover does, and words the choices. */
-import { dirname } from 'node:path';
 import { publicText } from '../../core/base/public-text.ts';
 import { isWithin } from '../../core/kept-files/entries.ts';
 import { refusalOf } from '../../core/kept-files/refusals.ts';
 import { isAnonymousVolume } from '../../core/volume/engine-volume.ts';
+import { foreignParent } from '../../io/files/path-writers.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
 import { mountOf } from '../../io/health/volumes.ts';
 import { pathsOf, readSets } from '../../io/kept-files/records.ts';
@@ -75,16 +75,11 @@ export function plannedFolders(shown: string, host: SandboxHost, sources: readon
 /** The service has chosen the name, and root may paste the command into a shell. */
 const asArgument = (path: string): string => (/^[\w./@+-]+$/.test(path) ? path : 'FOLDER');
 
-function isOpenToUsers(folder: string): boolean {
-  const { uid = 0, mode = 0 } = entryAt(folder) ?? {};
-  return uid !== 0 || (mode & 0o022) !== 0 || (folder !== '/' && isOpenToUsers(dirname(folder)));
-}
-
 /** Returns where the data must go first, if `add volume` would refuse its present place. */
 function betterPlace(folder: string): string | undefined {
   if (isAnonymousVolume(folder)) return 'a named volume';
   if (entryAt(folder)?.isFile()) return 'a folder of its own';
-  return isOpenToUsers(dirname(folder)) ? 'a folder whose parents only root can change' : undefined;
+  return foreignParent(folder) ? 'a folder whose parents only root can change' : undefined;
 }
 
 export function choicesText(unit: string, folder: string): string {

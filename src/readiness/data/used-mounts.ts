@@ -2,21 +2,33 @@
 import { isWithin } from '../../core/kept-files/entries.ts';
 import type { ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check } from '../check.ts';
-import { writableMountsOf } from '../containers/check.ts';
-import { afterLinks, mountsOf } from '../survey.ts';
+import { containerMountsOf } from '../containers/check.ts';
+import { afterLinks } from '../links.ts';
+import { mountsOf } from '../survey.ts';
 import type { UnitProperties } from '../unit-properties.ts';
 import { presentData, stateFoldersOf } from './present-data.ts';
 import { isDataJudged } from './record.ts';
 
 const pathSettings = /^(Exec\w+|Environment\w*|\w+Directory|RequiresMountsFor|(ReadWrite|Bind\w*)Paths)$/;
 
-/** `paths` are further files and folders of the unit. It misses a file that only the program's own settings name, unless that is open for writing. */
-export function usedMounts(properties: UnitProperties, paths: readonly string[], mounts: readonly string[]): string[] {
+/**
+ * `paths` are further files and folders of the unit. Of `readPaths`, only those on a mount count, because a monitoring
+ * container reads all of `/`. It misses a file that only the program's own settings name, unless that is open for writing.
+ */
+export function usedMounts(
+  properties: UnitProperties,
+  paths: readonly string[],
+  mounts: readonly string[],
+  readPaths: readonly string[] = [],
+): string[] {
   const settings = [...properties].flatMap(([name, values]) => (pathSettings.test(name) ? values : []));
   const tops = mounts.map((mount) => `${afterLinks(mount, [])}/`);
   const real = (path: string): string => afterLinks(path, tops);
   const folders = [...stateFoldersOf(properties), ...paths].map(real);
-  const used = [...folders, ...(settings.join(' ').match(/(?<![\w./])\/[^\s:;,"']+/g) ?? []).map(real)];
+  const used = [
+    ...folders,
+    ...[...readPaths, ...(settings.join(' ').match(/(?<![\w./])\/[^\s:;,"']+/g) ?? [])].map(real),
+  ];
   return mounts.filter((mount) => {
     const isOnIt = (path: string): boolean => isWithin(real(mount), path);
     return (
@@ -35,7 +47,11 @@ export const untiedMountsCheck: Check = {
     for (const service of services.filter(({ isActive }) => isActive))
       for (const other of resources.filter(({ untied }) => untied?.includes(service.id))) {
         const mounts = mountsOf({ resources: [other], directories });
-        for (const mount of usedMounts(service.properties, await writableMountsOf(service), mounts)) {
+        const [written, read] = [
+          await containerMountsOf(service, 'writable'),
+          await containerMountsOf(service, 'readOnly'),
+        ];
+        for (const mount of usedMounts(service.properties, written, mounts, read)) {
           const text = `${service.unit} uses ${mount}, but is not tied to the resource ${other.id}, which mounts it. They can run on different hosts, and the unit would then lack its data. Put it into the group that has the mount, or run: pairbeat readiness accept`;
           findings.push({ resource: service.id, level, text });
         }

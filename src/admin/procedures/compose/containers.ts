@@ -4,6 +4,7 @@ import { EventEmitter, once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { runtimePrefix } from '../../../core/base/compose-unit.ts';
 import { readStart } from '../../../io/files/file-start.ts';
 import { replacePlainFile } from '../../../io/files/plain-file.ts';
 import { composeOf, docker } from '../../../readiness/containers/compose-file.ts';
@@ -30,7 +31,7 @@ export interface Managed {
   hasEngineProcess(): boolean;
 }
 
-export const runtimeName = (name: string): string => `pairbeat-compose-${name}`;
+export const runtimeName = (name: string): string => runtimePrefix + name;
 
 const allPids = (): string[] => readdirSync('/proc').filter((name) => /^\d+$/.test(name));
 

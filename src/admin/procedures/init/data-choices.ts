@@ -2,6 +2,7 @@
 import { type Result, success } from '../../../core/base/result.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
 import type { Host } from '../../../readiness/check.ts';
+import type { Access } from '../../../readiness/containers/engine.ts';
 import { plannedPaths } from '../../../readiness/containers/mounts.ts';
 import { generatedWorkload, isDockerStopped, workloadOf } from '../../../readiness/containers/workload.ts';
 import { choicesText, plannedFolders } from '../../../readiness/data/choices.ts';
@@ -12,11 +13,11 @@ import type { UnitFacts } from './host.ts';
 import type { RunProgram } from './systemd.ts';
 
 /** What cannot be read now is left to the status. */
-async function containerPaths({ project }: UnitFacts, shown: string): Promise<string[]> {
+export async function containerPaths({ project }: UnitFacts, shown: string, access: Access): Promise<string[]> {
   const workload = project ? generatedWorkload(project.name, project.file) : await workloadOf(parseProperties(shown));
   if (workload === undefined || (workload.program === 'docker' && (await isDockerStopped()))) return [];
   const configured = await workload.project();
-  return plannedPaths(workload.engine, await workload.containers(configured.name), configured);
+  return plannedPaths(workload.engine, await workload.containers(configured.name), configured, access);
 }
 
 /** `mounts` are the folders that the cluster mounts. */
@@ -30,7 +31,7 @@ export async function dataChoices(
   const choices = units.map(async (unit) => {
     const shown = await run(['systemctl', 'show', '--', unit.id]);
     if (!shown.ok) return [];
-    const sources = await containerPaths(unit, shown.value).catch(() => []);
+    const sources = await containerPaths(unit, shown.value, 'writable').catch(() => []);
     const folders = plannedFolders(shown.value, { directories, isOnClusterMount }, sources);
     return folders.map((folder) => choicesText(unit.id, folder));
   });

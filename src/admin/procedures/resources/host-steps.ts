@@ -5,13 +5,15 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { setGivenBack } from '../../../io/agents/given-back-units.ts';
 import { doubtfulUdpPorts } from '../../../io/requests/udp-replies.ts';
 import { listenersCommand, parseListeners } from '../../../io/system/listening-ports.ts';
+import type { Access } from '../../../readiness/containers/engine.ts';
+import { mountedPaths } from '../../../readiness/containers/mounts.ts';
 import { listenersIn, unitContainers } from '../../../readiness/containers/workload.ts';
 import { usedMounts } from '../../../readiness/data/used-mounts.ts';
 import { parseProperties } from '../../../readiness/unit-properties.ts';
 import { surveyServices } from '../../local/service-survey.ts';
 import { guardDropIn } from '../../local/unit-guard/guard-files.ts';
 import { stopEarlierContainers, surveyUnit } from '../init/compose-unit.ts';
-import { dataChoices } from '../init/data-choices.ts';
+import { containerPaths, dataChoices } from '../init/data-choices.ts';
 import type { HostNetworks, UnitFacts } from '../init/host.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
 import { hostNetwork } from '../init/host-network.ts';
@@ -84,19 +86,23 @@ async function start(run: RunProgram, node: string, unit: string, watchMs: numbe
 
 async function surveyUse(
   run: RunProgram,
-  { id, isActive, project }: UnitFacts,
+  unit: UnitFacts,
   mounts: readonly string[],
 ): Promise<Pick<UnitSurvey, 'doubtfulPorts' | 'usedMounts'>> {
+  const { id, isActive, project } = unit;
   const output = (argv: Parameters<RunProgram>[0]): Promise<string> =>
     run(argv).then((end) => (end.ok ? end.value : ''));
   const order = { services: [{ unit: id, addresses: [] }], proposes: false, checksReplies: true };
   const own = (isActive && (await surveyServices(run, order))[0]?.doubtfulPorts) || [];
   const containers = await unitContainers(id, project?.name);
   const sockets = containers.length === 0 ? [] : parseListeners(await output(listenersCommand));
-  const paths = [...(project ? [project.file] : []), ...containers.flatMap(({ writable }) => writable)];
+  const shown = await output(['systemctl', 'show', '--', id]);
+  const pathsWith = (access: Access): Promise<string[]> =>
+    containerPaths(unit, shown, access).catch(() => mountedPaths(containers, {}, access));
+  const paths = [...(project ? [project.file] : []), ...(await pathsWith('writable'))];
   return {
     doubtfulPorts: [...new Set([...own, ...(await doubtfulUdpPorts(listenersIn(containers, sockets)))])],
-    usedMounts: usedMounts(parseProperties(await output(['systemctl', 'show', '--', id])), paths, mounts),
+    usedMounts: usedMounts(parseProperties(shown), paths, mounts, await pathsWith('readOnly')),
   };
 }
 

@@ -5,6 +5,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
 import { makeDirectoryDurably, removeEmptyDirectoryDurably, renameDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
+import { foreignParent } from '../../../io/files/path-writers.ts';
 import { namesIn, orElse, textAt } from '../../../io/health/kernel-files.ts';
 import { mountOf, parseMounts } from '../../../io/health/volumes.ts';
 import { isSandboxed } from '../../../io/process/sandboxed.ts';
@@ -28,7 +29,7 @@ function obstacleAt(directory: string): string | undefined {
   const existing = isListed ? directory : parents[0]!;
   if (!existsSync(existing) || !lstatSync(realpathSync(existing)).isDirectory()) return `${existing} is not a folder`;
   if (realpathSync(existing) !== existing) return `${existing} leads through a link to ${realpathSync(existing)}`;
-  const foreign = parents.find((parent) => lstatSync(parent).uid !== 0 || (lstatSync(parent).mode & 0o022) !== 0);
+  const foreign = foreignParent(directory);
   if (foreign !== undefined) return `a user other than root can change ${foreign}, and could redirect the mount`;
   const mount = parseMounts(readFileSync('/proc/self/mountinfo', 'utf8')).find(({ path }) => isWithin(directory, path));
   return mount && `${mount.source} is mounted at ${mount.path}`;

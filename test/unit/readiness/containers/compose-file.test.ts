@@ -17,7 +17,7 @@ function project(files: Record<string, string>, buildIn?: (other: string) => obj
   put(join(bin, 'printed'), JSON.stringify({ name: 'wiki', services: { web: { build: buildIn?.(other) } } }));
   const script = `#!/bin/sh
 true <"$PWD/compose.yaml"; true <'${named}'
-case "$*" in *config*) read -r all <${bin}/printed; printf %s "$all";; *) true >${bin}/started;; esac`;
+case "$*" in *config*) command exec 3>${bin}/parsed-by-root; read -r all <${bin}/printed; printf %s "$all";; *) true >${bin}/started;; esac`;
   put(join(bin, 'docker'), script, 0o755);
   const { PATH } = programEnvironment;
   programEnvironment['PATH'] = `${bin}:${PATH}`;
@@ -46,6 +46,13 @@ describe('a file that the project names', () => {
     expect(await up()).toContain(`can change ${named},`);
     chmodSync(named, 0o644);
     expect(await up()).toBe('started');
+  });
+
+  it('is parsed without the right to write until it is known to be trusted', async () => {
+    const { named, bin, up } = project({ 'compose.yaml': 'include: [x]' });
+    put(named, '', 0o666);
+    expect(await up()).toContain(`can change ${named},`);
+    expect(existsSync(join(bin, 'parsed-by-root'))).toBe(process.getuid!() !== 0);
   });
 
   it('may be missing only where no other user can create it', async () => {

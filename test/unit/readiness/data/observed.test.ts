@@ -41,7 +41,7 @@ const pause = vi.hoisted(() => ({ meanwhile() {} }));
 vi.mock('node:timers/promises', () => ({ setTimeout: async () => pause.meanwhile() }));
 
 const mounts = vi.hoisted((): string[] => []);
-vi.mock('../../../../src/readiness/containers/check.ts', () => ({ writableMountsOf: async () => mounts.splice(0) }));
+vi.mock('../../../../src/readiness/containers/check.ts', () => ({ containerMountsOf: async () => mounts.splice(0) }));
 
 let folder: string;
 beforeEach(() => {
