@@ -63,6 +63,7 @@ import { createHostCache, type HostCache } from './state/host-cache.ts';
 import { buildStatus } from './status/status-report.ts';
 import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
+import { CopyAfterStop } from './units/copy-after-stop.ts';
 import { markedIfDeleted } from './units/deleted-stop.ts';
 import { ManagedUnits } from './units/managed-units.ts';
 import { TimerRuns } from './units/timer-runs.ts';
@@ -95,6 +96,7 @@ export class NodeComponents {
   readonly notifier: Notifier;
   readonly requests: Requests;
   readonly timerRuns: TimerRuns;
+  readonly #copyAfterStop: CopyAfterStop;
   /** Runs the optional script `resource.d/startstop` before and after the daemon's start and stop. */
   readonly startStop: StartStop;
   /** Heartbeat's file `hostcache`, with the weight and site of each node. */
@@ -242,6 +244,7 @@ export class NodeComponents {
           this.units?.beforeOperation(operation);
           const marked = markedIfDeleted(parts.engine.node, operation);
           this.timerRuns.beforeOperation(marked);
+          this.#copyAfterStop.beforeOperation(marked);
           parts.host.run(marked);
           this.requests.monitor.beforeOperation(operation);
         },
@@ -336,6 +339,11 @@ export class NodeComponents {
       wallMs: Date.now,
       log: parts.log,
     });
+    this.#copyAfterStop = new CopyAfterStop({
+      node: () => parts.engine.node,
+      directories: parts.directories,
+      performStep: (request) => this.setupRelay.run(request),
+    });
     this.hostEvents = createAgentHostEvents((event) => this.driver.feed(event), parts.clock);
     this.networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.driver });
     this.change = createConfigurationChange({
@@ -418,7 +426,10 @@ export class NodeComponents {
     const { host, clock, configuration, log } = this.#parts;
     const handlers: AgentHostHandlers = {
       ...this.hostEvents.handlers,
-      result: (result, isFollowed) => this.hostEvents.handlers.result(this.requests.monitor.amend(result), isFollowed),
+      result: (result, isFollowed) =>
+        this.#copyAfterStop.afterResult(result, (wasDelayed) =>
+          this.hostEvents.handlers.result(this.requests.monitor.amend(result), isFollowed && !wasDelayed),
+        ),
       ready: (hello) => {
         this.hostPid = hello.hostPid;
         this.hostEvents.handlers.ready(hello);

@@ -18,6 +18,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
   files: async () => (await import('./files/parcels.ts')).parcelSteps,
   fileSync: async () => (await import('./files/sync.ts')).syncSteps,
+  fileSyncAfterStop: async () => (await import('./files/after-stop.ts')).afterStopSteps,
   rehearsal: async () => (await import('./rehearsal/host-steps.ts')).rehearsalSteps,
   automaticRehearsal: async () => (await import('./rehearsal/rehearse.ts')).automaticSteps,
   volume: async () => (await import('./volume/host-steps.ts')).volumeSteps,

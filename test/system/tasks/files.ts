@@ -201,6 +201,17 @@ const trouble = (site: Site): Story => ({
     await shown(active, 'move');
     assert.equal(await answer(), 'latest');
   },
+  async 'a move by any command takes along what the service saves at its stop'() {
+    const [active, passive] = rolesOf(site);
+    const dropIn = '/etc/systemd/system/nginx.service.d/save.conf';
+    active.write(dropIn, '[Service]\nExecStopPost=/bin/cp /etc/hostname /etc/nginx/saved\n');
+    passive.write(dropIn, '[Service]\nExecStartPre=/bin/cp /etc/nginx/saved /run/loaded\n');
+    await site.both((host) => host.must(['systemctl', 'daemon-reload']));
+    await active.must(['crm', '--wait', 'resource', 'move', 'service', passive.name]);
+    assert.equal(await passive.must(['cat', '/run/loaded']), await active.must(['cat', '/etc/hostname']));
+    await active.must(['crm', 'resource', 'clear', 'service']);
+    await site.both((host) => host.must(['rm', dropIn]).then(() => host.must(['systemctl', 'daemon-reload'])));
+  },
   async 'remove files leaves the files and nothing else'() {
     await shown(rolesOf(site)[0], 'remove', 'files', '--yes');
     for (const host of site.hosts) {

@@ -123,7 +123,7 @@ export const addFiles: Task<AddRequest, Plan> = {
     for (const { unit, folder } of readDataFolders(pair.directories.stateDir))
       if (paths.some((path) => isWithin(path, folder) || isWithin(folder, path)))
         lines.push(
-          `${unit} itself writes to ${publicText(folder, 200)}. A failover can lose its writes of the last minute, and even a planned move loses what it saves at its stop. Only "pairbeat add volume" loses nothing.`,
+          `${unit} itself writes to ${publicText(folder, 200)}. A planned move takes them along, but a failover loses its writes of the last minute, and all that it keeps in memory. Only "pairbeat add volume" loses nothing.`,
         );
     if (set.checksOnHost) lines.push('The test of --check runs outside the sandbox, so it can change the host.');
     return success({ plan: { before, after, paths: set.paths, choices, lines, ...found } });

@@ -1,4 +1,4 @@
-/** Copies the changed files of `pairbeat add files` before a planned move, so that the services start with them. */
+/** Copies the changed files of `pairbeat add files` before a planned move, while the services still run. That shortens the copy after their stop. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { orElse } from '../../../io/health/kernel-files.ts';
 import { readSets } from '../../../io/kept-files/records.ts';

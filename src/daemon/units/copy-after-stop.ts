@@ -1,0 +1,58 @@
+/**
+ * Lets the files of `pairbeat add files` follow a unit, with what it saves at its stop. It delays the result of the stop
+ * until they are copied, so the core sees only a slow stop, and the peer starts nothing meanwhile.
+ */
+import { existsSync } from 'node:fs';
+import { brotliCompressSync } from 'node:zlib';
+import { usPerMs } from '../../core/base/types.ts';
+import { sicknessOf } from '../../core/health/report.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { type Folders, settingsFile } from '../../io/kept-files/records.ts';
+import type { Operation, OperationResult } from '../../ports/agents.ts';
+import type { StepRequest } from '../../protocol/procedures.ts';
+import { unitOf } from '../requests/services.ts';
+
+export interface CopyAfterStopParts {
+  readonly node: () => NodeState;
+  readonly directories: Folders;
+  readonly performStep: (request: StepRequest) => Promise<unknown>;
+}
+
+/** A copy in the background may first wait 10 s for the files to stop changing. */
+export const copyMsMax: number = 30_000;
+const afterFailureMs = 300_000;
+
+export class CopyAfterStop {
+  readonly #parts: CopyAfterStopParts;
+  readonly #stops = new Set<number>();
+
+  constructor(parts: CopyAfterStopParts) {
+    this.#parts = parts;
+  }
+
+  beforeOperation({ id, action, resource, isDeleted }: Operation): void {
+    if (action === 'stop' && !isDeleted && unitOf(resource) !== undefined) this.#stops.add(id);
+  }
+
+  /** Calls `deliver` exactly once. `wasDelayed` means that other results may have overtaken this one. */
+  afterResult({ id, outcome }: OperationResult, deliver: (wasDelayed: boolean) => void): void {
+    const { node, directories, performStep } = this.#parts;
+    if (!this.#stops.delete(id) || outcome !== 'done' || !this.#isPlanned() || !existsSync(settingsFile(directories)))
+      return deliver(false);
+    const packed = brotliCompressSync(JSON.stringify({ peer: node().options.peer })).toString('base64');
+    const copied = performStep({ table: 'fileSyncAfterStop', step: 'copy', packed }).catch(() => {});
+    let timer: NodeJS.Timeout | undefined;
+    const late = new Promise((resolve) => (timer = setTimeout(resolve, copyMsMax)));
+    void Promise.race([copied, late]).then(() => {
+      clearTimeout(timer);
+      deliver(true);
+    });
+  }
+
+  /** A recovery must not wait, and the latest change may be the cause of the failure. */
+  #isPlanned(): boolean {
+    const { crm, peer, attributes, nowUs } = this.#parts.node();
+    const hasFailed = crm?.failures.some(({ lastUs }) => nowUs - lastUs < afterFailureMs * usPerMs) ?? true;
+    return !hasFailed && peer.presence === 'up' && sicknessOf(attributes.hidden) === undefined;
+  }
+}
