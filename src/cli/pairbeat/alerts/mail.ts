@@ -2,6 +2,8 @@
  * Sends an alert by SMTP, in the short-lived process src/bin/alert-sender.ts. nodemailer encodes the headers and the
  * text, so a resource name or a script's output cannot inject a header or a recipient.
  */
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { createTransport } from 'nodemailer';
 import { inputBytesMax, readBounded } from '../../../client/bounded-input.ts';
 import { maskText } from '../../../core/base/secret.ts';
@@ -18,14 +20,20 @@ export async function sendMail(message: Message, address: string): Promise<void>
   const { smtp, sender, timeoutMs, subject, sequence } = message;
   const { host, port } = serverOf(smtp);
   const auth = loginOf(message);
+  const tls = tlsOptions(message, host);
+  // nodemailer would ask DNS first, and read /etc/hosts only after an answer.
+  const connection = connect({ host, port }).on('error', () => {});
+  const deadline = setTimeout(() => connection.destroy(new Error('no connection in time')), timeoutMs);
+  await once(connection, 'connect').finally(() => clearTimeout(deadline));
   const transport = createTransport({
+    connection,
     ...(auth && { auth }),
     host,
     port,
     connectionTimeout: timeoutMs,
     greetingTimeout: timeoutMs,
     socketTimeout: timeoutMs,
-    ...tlsOptions(message, host),
+    ...tls,
     disableFileAccess: true,
     disableUrlAccess: true,
   });
@@ -48,6 +56,7 @@ export async function sendMail(message: Message, address: string): Promise<void>
     throw isPermanent(error as SmtpError) ? new Refusal((error as Error).message) : error;
   } finally {
     transport.close();
+    connection.destroySoon();
   }
 }
 

@@ -1,10 +1,11 @@
 /** Tests single attempts against mail and web servers on loopback: which failures are final, credentials and TLS. */
 import { execFileSync } from 'node:child_process';
+import { Resolver } from 'node:dns';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createHookRunner } from '../../../../src/agent-host/runners/hook-runner.ts';
 import { sendAlert } from '../../../../src/cli/pairbeat/alerts/send-alert.ts';
 import { attemptDelivery, type MessageTarget } from '../../../../src/daemon/alerts/delivery.ts';
@@ -108,6 +109,14 @@ describe('a mail', () => {
     ['550 no such user', 'refused'],
   ])('that is answered with "%s" has %s', async (recipientReply, outcome) => {
     expect(await outcomeWith(mailTo(await listening(mailServer([], { recipientReply }))))).toBe(outcome);
+  });
+
+  it('to a name in /etc/hosts needs no name server', async () => {
+    for (const method of ['resolve4', 'resolve6'] as const) {
+      const silent = vi.spyOn(Resolver.prototype, method).mockImplementation(() => {});
+      onTestFinished(() => silent.mockRestore());
+    }
+    expect(await outcomeWith(mailTo(await listening(mailServer([])), 'localhost'))).toBe('delivered');
   });
 
   it('with verified TLS goes only to a server with a trusted certificate for its name', async () => {
