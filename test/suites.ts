@@ -605,6 +605,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-planned',
+    purpose: 'add, patch, replace and remove send two mails, and a fault in the middle of a patch sends a PROBLEM',
+    tier: 'release',
+    program: program('system/tasks/planned.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'task-web',
     purpose: 'pairbeat add web gives a page that a client trusts, also when it is interrupted',
     tier: 'release',

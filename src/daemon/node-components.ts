@@ -11,9 +11,11 @@ import type { EngineEvent } from '../core/engine.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
 import type { NodeState } from '../core/node/state.ts';
 import { hasSystemd } from '../io/agents/unit-drop-in.ts';
+import { isLocked } from '../io/files/command-lock.ts';
 import { createDurableFiles } from '../io/files/durable-file.ts';
 import { timerStamps } from '../io/files/timer-stamps.ts';
 import { endSandboxes } from '../io/process/sandbox-permit.ts';
+import { bootId } from '../io/system/boot-id.ts';
 import { readLoadAverage } from '../io/system/load.ts';
 import { withoutStartTimeout } from '../io/system/notify.ts';
 import { connectWitness } from '../io/witness/connection.ts';
@@ -22,6 +24,7 @@ import type { KeysReport } from '../protocol/schemas.ts';
 import type { StatusReport } from '../protocol/status.ts';
 import { Activity } from './activity.ts';
 import { type Alerts, createAlerts, deferredAlerts } from './alerts/alerts.ts';
+import { withoutExpectedWarnings } from './alerts/planned-work.ts';
 import { AlertWatcher } from './alerts/watcher.ts';
 import { Checks } from './checks/checks.ts';
 import { Notifier } from './checks/notifier.ts';
@@ -138,6 +141,7 @@ export class NodeComponents {
       host: parts.host,
       // Without a peer, the hooks in rc.d get HA_DONTASK, so that they do not wait for its answer.
       alone: () => parts.engine.node.peer.presence !== 'up',
+      work: () => this.alerts.work,
       log: parts.log,
     });
     this.notifier = new Notifier({ ...parts, node: () => parts.engine.node, changed: () => activity.noteChange() });
@@ -201,6 +205,11 @@ export class NodeComponents {
       nowMs: () => parts.clock.nowUs() / 1000,
       model: () => this.status().cluster,
       toPeer: (message) => channel.notify('delivered', message),
+      workHost: {
+        bootId: bootId(),
+        hasPeerLeft: () => parts.engine.node.peer.presence === 'left',
+        isCommandRunning: () => isLocked(parts.directories.runDir),
+      },
     });
     channel.listen('delivered', (message) => this.alerts.receive(message));
     const alerts = new AlertWatcher(parts.engine, deferredAlerts(this.alerts.send, parts.log));
@@ -250,6 +259,7 @@ export class NodeComponents {
         },
       },
       witness: this.witness,
+      log: withoutExpectedWarnings(parts.log, this.alerts.work),
       // Alerts, the debug log and crm mode observe the core by wrapping the recorder that writes the journal.
       journal: afterSteps(
         this.failures.wrapJournal(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log))),

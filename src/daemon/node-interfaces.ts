@@ -50,6 +50,7 @@ export function openControlSockets(
       components.supervision.retry();
       components.notifier.clearUnfinished();
     },
+    noteWork: (note) => components.alerts.noteWork(note),
     clearAlertAlarms: () => components.alerts.clearAlarms(),
     nowMs: () => Math.round(clock.nowUs() / 1000),
     msUntilKeepalive: () => (engine.transport.nextKeepaliveUs - clock.nowUs()) / 1000,

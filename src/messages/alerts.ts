@@ -19,6 +19,12 @@ export const alertMessages: Readonly<Record<string, MessageTemplate>> = {
     advice:
       'Repair the recipient; if an agent lacks rights, set alert_agent_user in pairbeat.conf. Then run "pairbeat cleanup" on {node}.',
   },
+  'work-began': { what: '"pairbeat {task}" has begun on {node}.' },
+  'work-done': { what: '"pairbeat {task}" has finished on {node}.' },
+  'work-failed': {
+    what: '"pairbeat {task}" on {node} has failed, or was interrupted.',
+    advice: 'Run "pairbeat status", which shows whether the command must be continued.',
+  },
   'alerts-not-saved': {
     what: 'The alerts that wait for delivery could not be saved ({reason}).',
     meaning: 'They are still sent, but are lost if the daemon ends first.',

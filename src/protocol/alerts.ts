@@ -14,6 +14,7 @@ export type Alert =
   | AlarmAlert
   | VerdictAlert
   | WitnessAlert
+  | WorkAlert
   | TestAlert;
 
 interface Common {
@@ -21,6 +22,8 @@ interface Common {
   readonly node: string;
   /** A description of one line, for people. */
   readonly text: string;
+  /** The command that has caused the event, such as `patch`. */
+  readonly planned?: string;
 }
 
 export interface NodeAlert extends Common {
@@ -92,6 +95,13 @@ export interface WitnessAlert extends Common {
   readonly event: 'won' | 'outvoted' | 'expired';
 }
 
+/** Reports the begin or the result of a command that changes both hosts. It goes only to mail and webhooks. */
+export interface WorkAlert extends Common {
+  readonly kind: 'work';
+  readonly task: string;
+  readonly phase: 'began' | 'done' | 'failed';
+}
+
 /** The test that `pairbeat add alert` sends to a mail address or a webhook. */
 export interface TestAlert extends Common {
   readonly kind: 'test';
@@ -128,6 +138,8 @@ export function reportsProblem(alert: Alert): boolean {
       return !alert.isOver;
     case 'witness':
       return alert.event !== 'won';
+    case 'work':
+      return alert.phase === 'failed';
     case 'verdict':
       return alert.condition !== 'healthy';
   }

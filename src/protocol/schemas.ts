@@ -10,6 +10,7 @@ import type { HistoryEvent } from '../core/journal/history/event.ts';
 import type { FenceProbeReport } from './fence-probe.ts';
 import type { HealthFailoverAnswer } from './health-failover.ts';
 import type { LinkTestReport } from './link-test.ts';
+import { type WorkNote, workNoteSchema } from './planned-work.ts';
 import { type SetupAnswer, type SetupRequest, setupRequestSchema } from './postgresql-setup.ts';
 import { type StepRequest, stepRequestSchema } from './procedures.ts';
 import { acceptanceSchema, type ReadinessAnswer } from './readiness.ts';
@@ -225,6 +226,7 @@ export const argumentSchemas = {
   // A real test is answered only if the machine was not reset. Closing the connection cancels it.
   postgresqlSetup: setupRequestSchema,
   procedureStep: stepRequestSchema,
+  plannedWork: { ...workNoteSchema, additionalProperties: false },
   askAsClient: {
     type: 'object',
     properties: { node: { type: 'string' }, job: clientJobSchema },
@@ -306,6 +308,7 @@ export interface VerbArguments {
   readonly fence: FromSchema<Schemas['fence']>;
   readonly postgresqlSetup: SetupRequest;
   readonly procedureStep: StepRequest;
+  readonly plannedWork: WorkNote;
   readonly askAsClient: AskAsClient;
   readonly setRequests: Pick<StoredRequests, 'requests'> & { readonly awaited?: readonly string[] };
   readonly checkReadiness: FromSchema<Schemas['checkReadiness']>;
@@ -353,6 +356,7 @@ export interface VerbResults {
   readonly fence: CommandReport;
   readonly postgresqlSetup: SetupAnswer;
   readonly procedureStep: SetupAnswer;
+  readonly plannedWork: null;
   readonly askAsClient: ClientAnswer;
   readonly setRequests: StoredRequests;
   readonly checkReadiness: ReadinessAnswer;

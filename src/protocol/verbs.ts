@@ -69,6 +69,7 @@ export const verbs = {
     summary: 'confirm that the peer is off: {node: string, force?: string}',
   },
   fence: { rights: 'admin', summary: 'fence a node, even a live one: {node, action: reset | off | on}' },
+  plannedWork: { rights: 'admin', summary: 'note the begin or the end of a task: {task, owner, phase}' },
   procedureStep: { rights: 'admin', summary: 'perform a step of a task: {table, step, packed, onPeer?}' },
   postgresqlSetup: { rights: 'admin', summary: 'perform a step of "pairbeat add postgresql": {step, packed, onPeer?}' },
   checkReadiness: { rights: 'operate', summary: 'check on both nodes whether they could serve: {waitMs}' },

@@ -5,6 +5,7 @@ import { unpack } from './runner/packing.ts';
 
 const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   activity: async () => (await import('./runner/activity.ts')).activitySteps,
+  work: async () => (await import('./runner/work-notes.ts')).workSteps,
   resources: async () => (await import('./resources/host-steps.ts')).hostSteps,
   compose: async () => (await import('./resources/compose-steps.ts')).composeSteps,
   handOver: async () => (await import('./resources/hand-over.ts')).handOverSteps,

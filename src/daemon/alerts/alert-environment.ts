@@ -37,6 +37,7 @@ export function agentVariables(
     CRM_alert_timestamp: formatTime(timestampFormat ?? '%H:%M:%S.%06N', new Date(wallMs)),
     CRM_alert_timestamp_epoch: String(seconds),
     CRM_alert_timestamp_usec: microseconds,
+    ...(alert.planned === undefined ? {} : { CRM_alert_planned: alert.planned }),
     ...variablesOfKind(context),
   };
   return Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, sanitize(value)]));

@@ -12,6 +12,7 @@ import type { Disk } from '../../ports/disk.ts';
 import type { Log } from '../../ports/log.ts';
 import { type Alert, reportsProblem, type VerdictAlert } from '../../protocol/alerts.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
+import type { WorkNote } from '../../protocol/planned-work.ts';
 import type { Activity } from '../activity.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { guardedReport } from '../reporting-guard.ts';
@@ -24,6 +25,7 @@ import { Outbox, type Queues } from './outbox.ts';
 import { OutboxFile } from './outbox-file.ts';
 import { deliveryMessage, PeerDeliveries, peersTurnMs } from './peer-deliveries.ts';
 import { remember } from './pending.ts';
+import { PlannedWork, type WorkHost } from './planned-work.ts';
 import { watchVerdict } from './verdict-watcher.ts';
 
 export interface AlertsOptions extends DeliveryParts {
@@ -33,6 +35,7 @@ export interface AlertsOptions extends DeliveryParts {
   /** Builds the model of the cluster's state, whose verdict is watched. Without it, mails wait for no verdict. */
   readonly model?: () => ClusterModel | undefined;
   readonly toPeer?: (message: string) => void;
+  readonly workHost?: WorkHost;
   readonly activity: Activity;
   readonly log: Log;
 }
@@ -42,6 +45,8 @@ export interface Alerts {
   open(): Promise<void>;
   send(alert: Alert): void;
   receive(message: string): void;
+  readonly work: PlannedWork;
+  noteWork(note: WorkNote): Promise<void>;
   /** One alarm for each recipient whose last alert was not delivered. */
   alarms(): readonly DaemonAlarm[];
   /** Handles `pairbeat cleanup`. */
@@ -62,9 +67,7 @@ const heldMax = 2000;
 export function createAlerts(options: AlertsOptions): Alerts {
   const { configuration, host, log, nowMs } = options;
   const targetOf = (recipient: string): MessageTarget | undefined =>
-    configuration()
-      .alerting.targets.filter((target) => target.kind !== 'agent')
-      .find((target) => recipientKey(target) === recipient);
+    messageTargets().find((target) => recipientKey(target) === recipient);
   const alarms = new DeliveryAlarms(options);
   const outbox: Outbox = new Outbox({
     // The outbox tries only recipients that `nameOf` has just found.
@@ -98,7 +101,14 @@ export function createAlerts(options: AlertsOptions): Alerts {
     awaitsVerdict: () => isVerdictChanging || verdict !== undefined,
     ended: endIncident,
   });
-  const model = guardedReport('the verdict', log, () => (hasMessageTargets() ? options.model?.() : undefined));
+  const model = guardedReport('the verdict', log, () => (messageTargets().length > 0 ? options.model?.() : undefined));
+  const work = new PlannedWork({
+    ...options,
+    ...(options.workHost ?? { bootId: '', hasPeerLeft: () => false, isCommandRunning: async () => false }),
+    node: configuration().localNode,
+    model,
+    send: (alert) => post({ alert: maskData(alert), wallMs: Date.now() }, messageTargets()),
+  });
 
   /** Returns whether a start has failed again, with no success in between. */
   function isFailedRetry(alert: Alert): boolean {
@@ -110,7 +120,9 @@ export function createAlerts(options: AlertsOptions): Alerts {
     return lastMs !== undefined && nowMs() - lastMs < repeatMs;
   }
 
-  function dispatch(alert: Alert, wallMs: number): void {
+  function dispatch(event: Alert, wallMs: number): void {
+    const planned = work.explain(event);
+    const alert = planned === undefined ? event : { ...event, planned };
     const targets = configuration().alerting.targets.filter((target) => isSubscribed(target, alert));
     const prompt = targets.filter(({ kind }) => kind !== 'mail' || options.model === undefined);
     post({ alert, wallMs }, isFailedRetry(alert) ? prompt.filter(({ kind }) => kind !== 'webhook') : prompt);
@@ -125,14 +137,16 @@ export function createAlerts(options: AlertsOptions): Alerts {
     for (const [at, event] of [combined(incident.events), verdict].entries()) {
       if (event === undefined) continue;
       const waiting = { id: randomUUID(), alert: event.alert, wallMs: event.wallMs, sequence: sequence + 1 + at };
-      const targets = configuration().alerting.targets.filter((target) => target.kind !== 'agent');
-      for (const key of new Set(targets.filter(({ kind }) => kind === 'mail' || event === verdict).map(recipientKey)))
-        queues.set(key, [...(queues.get(key) ?? []), waiting]);
+      const targets = messageTargets().filter((one) =>
+        event === verdict ? isSubscribed(one, event.alert) : one.kind === 'mail',
+      );
+      for (const key of new Set(targets.map(recipientKey))) queues.set(key, [...(queues.get(key) ?? []), waiting]);
     }
     return queues;
   }
 
   function onVerdict(alert: VerdictAlert): void {
+    work.explain(alert);
     if (verdict !== undefined) endIncident();
     const isSecond = model()?.nodes.some(({ name, online }) => online && name < alert.node) === true;
     verdict = { alert, wallMs: Date.now(), timer: setTimeout(endIncident, isSecond ? peersTurnMs : 0).unref() };
@@ -145,7 +159,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
     verdict = undefined;
     clearTimeout(due?.timer);
     file.saveSoon();
-    const targets = configuration().alerting.targets.filter((target) => target.kind !== 'agent');
+    const targets = messageTargets();
     const mails = targets.filter(({ kind }) => kind === 'mail');
     if (due === undefined) return post(combined(events), mails);
     const informed = targets.filter((target) => deliveries.take(recipientKey(target), due.alert, nowMs()));
@@ -156,6 +170,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
       due,
       others.filter(({ kind }) => kind !== 'mail'),
     );
+    if (due.alert.planned !== undefined) return post(earlier, mails);
     post(
       { ...mail, alert: { ...due.alert, text: mail.alert.text, ...(earlier && { incident: earlier.alert.text }) } },
       mails.filter((one) => others.includes(one)),
@@ -203,7 +218,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
     }
   }
 
-  const hasMessageTargets = (): boolean => configuration().alerting.targets.some(({ kind }) => kind !== 'agent');
+  const messageTargets = (): MessageTarget[] => configuration().alerting.targets.filter((one) => one.kind !== 'agent');
   let stopWatching = (): void => {};
 
   function save(): Promise<void> {
@@ -213,7 +228,10 @@ export function createAlerts(options: AlertsOptions): Alerts {
 
   return {
     async open() {
-      await within(diskWaitMs, restore());
+      await within(
+        diskWaitMs,
+        restore().then(() => work.open()),
+      );
       const alerts = held ?? [];
       held = undefined;
       for (const { alert, wallMs } of alerts) dispatch(alert, wallMs);
@@ -221,6 +239,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
         ...options,
         node: configuration().localNode,
         model,
+        plannedBy: (condition) => work.taskOfCondition(condition),
         send: (alert) => onVerdict(maskData(alert)),
         judged(isPending) {
           isVerdictChanging = isPending;
@@ -231,6 +250,8 @@ export function createAlerts(options: AlertsOptions): Alerts {
       if (held !== undefined && held.length < heldMax) held.push({ alert, wallMs: Date.now() });
       else dispatch(alert, Date.now());
     },
+    work,
+    noteWork: (note) => within(diskWaitMs, work.take(note)),
     receive: (message) => deliveries.receive(message, nowMs()),
     alarms: () => alarms.list(),
     clearAlarms: () => alarms.clear(),
@@ -240,6 +261,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
       // The alerts of the daemon's last step are still deferred (`deferredAlerts`).
       await new Promise(setImmediate);
       endIncident();
+      work.reportResult();
       for (let waitedMs = 0; outbox.isDelivering && waitedMs < finishWaitMs; waitedMs += finishPollMs)
         await new Promise((resolve) => setTimeout(resolve, finishPollMs));
       await save();
@@ -248,8 +270,8 @@ export function createAlerts(options: AlertsOptions): Alerts {
 }
 
 /** Resolves when the work is done, or when the time is up. */
-function within(milliseconds: number, work: Promise<void>): Promise<void> {
-  return Promise.race([work, new Promise<void>((resolve) => setTimeout(resolve, milliseconds).unref())]);
+async function within(milliseconds: number, work: Promise<unknown>): Promise<void> {
+  await Promise.race([work, new Promise((resolve) => setTimeout(resolve, milliseconds).unref())]);
 }
 
 /**
@@ -273,9 +295,10 @@ const defaultAlertKinds: NonNullable<AlertAgent['eventKinds']> = ['node', 'fenci
 
 /**
  * Returns true if the recipient gets this alert. An agent gets the kinds that it subscribed to. Mails and webhooks get
- * all alerts except attribute changes and successful operations.
+ * all alerts except attribute changes and successful operations, but a planned event causes no mail.
  */
 function isSubscribed(target: AlertTarget, alert: Alert): boolean {
+  if (target.kind === 'mail' && alert.planned !== undefined) return false;
   if (target.kind !== 'agent')
     return alert.kind !== 'attribute' && (alert.kind !== 'resource' || reportsProblem(alert));
   // `eventKinds` lists the kinds of alert that the agent has selected, and `attributes` the attribute names.

@@ -10,7 +10,7 @@ import { describeAlertTarget } from '../../core/config/messages/effective-values
 import { type Receipt, takeReceipt } from '../../io/files/alert-receipt.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import type { AgentHost, HookCall } from '../../ports/agents.ts';
-import { type Message, reportsProblem } from '../../protocol/alerts.ts';
+import { type Alert, type Message, reportsProblem } from '../../protocol/alerts.ts';
 import type { WaitingAlert } from './outbox.ts';
 
 export type MessageTarget = Exclude<AlertTarget, { kind: 'agent' }>;
@@ -48,6 +48,12 @@ export function attemptDelivery(parts: DeliveryParts, target: MessageTarget, wai
   return new Promise((resolve) => parts.host.runHook(call, () => resolve(takeReceipt(receiptFile) ?? unfinished)));
 }
 
+function prefixOf(alert: Alert): string {
+  const isResult = alert.kind === 'work' && alert.phase === 'done';
+  if (alert.planned !== undefined && !isResult) return 'PLANNED';
+  return reportsProblem(alert) ? 'PROBLEM' : 'OK';
+}
+
 /** Uses the current settings, so that a corrected `alert_smtp` also helps the alerts that are waiting. */
 function messageFor(
   target: MessageTarget,
@@ -62,7 +68,7 @@ function messageFor(
     ...(alerting.caFile === undefined ? {} : { caFile: alerting.caFile }),
     sender: alerting.sender,
     timeoutMs: alerting.timeoutMs,
-    subject: `${reportsProblem(alert) ? 'PROBLEM' : 'OK'} ${localNode}: ${alert.text}`,
+    subject: `${prefixOf(alert)} ${localNode}: ${alert.text}`,
     text: alert.text,
     alert,
     reportedBy: localNode,

@@ -10,7 +10,7 @@
 import { createHash } from 'node:crypto';
 import type { Disk } from '../../ports/disk.ts';
 import { type VerdictAlert, verdictConditions } from '../../protocol/alerts.ts';
-import { type ClusterModel, startingCode, type Verdict } from '../../protocol/cluster-model.ts';
+import { type ClusterModel, startingCode, type Verdict, type VerdictReason } from '../../protocol/cluster-model.ts';
 import type { Activity } from '../activity.ts';
 
 type Condition = VerdictAlert['condition'];
@@ -22,6 +22,8 @@ export interface VerdictWatcherParts {
   readonly send: (alert: VerdictAlert) => void;
   /** Called after each run. A change is pending until it has been reported or has passed. */
   readonly judged?: (isPending: boolean) => void;
+  /** Returns the task that explains this condition now. */
+  readonly plannedBy?: (condition: Condition) => string | undefined;
   readonly activity: Activity;
   readonly disk: Disk;
   readonly nowMs: () => number;
@@ -35,7 +37,6 @@ export const steadyMs = 15_000;
 /** A changed condition is reported after this time even if it never becomes steady, as when a start hangs. */
 export const unsteadyMaxMs = 180_000;
 const reasonsMax = 10;
-const fileName = 'verdict';
 
 const headlines: Readonly<Record<Condition, string>> = {
   healthy: 'the cluster is healthy again',
@@ -48,11 +49,12 @@ const headlines: Readonly<Record<Condition, string>> = {
 const findingCode = /^(agent-finding$|readiness-|survival-not-ready$|earlier-drill-failed$|files-)/;
 const failedStartCode = /^(survival-refused|protection-start-failed)$/;
 
+const digestOf = ({ text }: VerdictReason): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
+
 /** Returns the condition and the digests of the findings, one in a line. */
 function summaryOf(verdict: Verdict): string {
   const findings = verdict.reasons.filter(({ code }) => findingCode.test(code));
-  const digests = findings.map(({ text }) => createHash('sha256').update(text).digest('hex').slice(0, 16));
-  return [conditionOf(verdict), ...digests.sort()].join('\n');
+  return [conditionOf(verdict), ...findings.map(digestOf).sort()].join('\n');
 }
 
 /** The fail count of a start has expired, which is no news while the failure stays in the verdict. */
@@ -62,42 +64,67 @@ const hasOnlyExpired = (before: Verdict | undefined, { reasons }: Verdict): bool
   before?.reasons.every(({ code }) => failedStartCode.test(code)) === true &&
   !before.canFailOver;
 
+/** What recipients have been told. The verdict itself is unknown after a restart. */
+interface Told {
+  readonly summary: string;
+  readonly verdict?: Verdict;
+}
+
 /** Starts watching, and returns the function that ends it. */
-export function watchVerdict({ node, model, send, judged, activity, disk, nowMs }: VerdictWatcherParts): () => void {
-  let reported: string | undefined;
-  let reportedVerdict: Verdict | undefined;
-  /** Present while the summary differs from the reported one. */
+export function watchVerdict(parts: VerdictWatcherParts): () => void {
+  const { node, model, send, judged, plannedBy, activity, disk, nowMs } = parts;
+  /** These differ after planned work has changed the verdict, which only webhooks are told. */
+  const told: { verdict?: Told; 'verdict-planned'?: Told } = {};
+  /** It also marks the return to the mailed verdict, which may come after the work. */
+  let lastTask = 'unknown';
+  /** Present while the summary differs from a reported one. */
   let change: { readonly summary: string; readonly sinceMs: number; readonly steadySinceMs: number } | undefined;
 
-  void disk.read(fileName).then((read) => {
-    const stored = read.ok ? new TextDecoder().decode(read.value) : '';
-    if (verdictConditions.some((condition) => condition === stored.split('\n')[0])) reported ??= stored;
-  });
+  for (const name of ['verdict', 'verdict-planned'] as const)
+    void disk.read(name).then((read) => {
+      const summary = read.ok ? new TextDecoder().decode(read.value) : '';
+      if (verdictConditions.some((condition) => condition === summary.split('\n')[0])) told[name] ??= { summary };
+    });
 
   function judge(): void {
     const current = model();
     const summary = current === undefined ? undefined : summaryOf(current.verdict);
-    if (current === undefined || summary === undefined || summary === (reported ?? 'healthy')) {
+    const mailed = told.verdict ?? { summary: 'healthy' };
+    const reported = told['verdict-planned'] ?? mailed;
+    if (
+      current === undefined ||
+      summary === undefined ||
+      (summary === mailed.summary && summary === reported.summary)
+    ) {
       change = undefined;
       return;
     }
     const now = nowMs();
     const steadySinceMs = change?.summary === summary && !isMoving(current) ? change.steadySinceMs : now;
-    change = { summary, sinceMs: change?.sinceMs ?? now, steadySinceMs };
+    const task = plannedBy?.(conditionOf(current.verdict));
+    // Planned time must not make the short outage of a later move overdue.
+    change = { summary, sinceMs: task === undefined ? (change?.sinceMs ?? now) : now, steadySinceMs };
     // A start is neither a problem nor an all-clear, and it ends within a bounded time.
     const { reasons } = current.verdict;
     if (reasons.length > 0 && reasons.every(({ code }) => code === startingCode)) return;
     const isOverdue = summary !== 'healthy' && now - change.sinceMs >= unsteadyMaxMs;
     if (now - steadySinceMs < steadyMs && !isOverdue) return;
-    const alert = verdictAlert(node, conditionOf(current.verdict), current.verdict);
-    const hasFewer = summary.split('\n').every((line) => reported?.includes(line));
-    if (!hasOnlyExpired(reportedVerdict, current.verdict))
-      send(hasFewer ? { ...alert, text: `a finding has ended, but ${alert.text}` } : alert);
-    reported = summary;
-    reportedVerdict = current.verdict;
-    change = undefined;
-    // If this write fails, the next daemon at worst repeats the alert or omits the all-clear.
-    void disk.write(fileName, new TextEncoder().encode(summary));
+    const { verdict } = current;
+    const planned = summary === mailed.summary ? (task ?? lastTask) : task;
+    // The change stays pending, so that it is mailed as soon as the work no longer explains it.
+    if (planned !== undefined && summary === reported.summary) return;
+    const before = planned === undefined ? mailed : reported;
+    if (!hasOnlyExpired(before.verdict, verdict))
+      send({ ...verdictAlert(node, verdict, before), ...(planned !== undefined && { planned }) });
+    lastTask = planned ?? lastTask;
+    const isHeld = planned !== undefined && summary !== 'healthy' && summary !== mailed.summary;
+    const name = isHeld ? 'verdict-planned' : 'verdict';
+    delete told['verdict-planned'];
+    told[name] = { summary, verdict };
+    if (!isHeld) change = undefined;
+    // If these writes fail, the next daemon at worst repeats the alert or omits the all-clear.
+    void disk.write(name, new TextEncoder().encode(summary));
+    if (!isHeld) void disk.remove('verdict-planned');
   }
 
   return activity.follow({
@@ -118,15 +145,32 @@ function conditionOf({ state, canFailOver }: Verdict): Condition {
 const isMoving = ({ resources }: ClusterModel): boolean =>
   resources.some(({ on }) => Object.values(on).some(({ state }) => state === 'starting' || state === 'stopping'));
 
-function verdictAlert(node: string, condition: Condition, verdict: Verdict): VerdictAlert {
+const isAmong = (reasons: readonly VerdictReason[], { code, text }: VerdictReason): boolean =>
+  reasons.some((other) => other.code === code && (other.text === text || !findingCode.test(code)));
+
+/** The text begins with the news, because the subject of a mail has room for little else. */
+function verdictAlert(node: string, verdict: Verdict, before: Told): VerdictAlert {
   const { state, canFailOver } = verdict;
-  const reasons = verdict.reasons.slice(0, reasonsMax);
-  const omitted = verdict.reasons.length - reasons.length;
+  const condition = conditionOf(verdict);
+  const isNew = (reason: VerdictReason): boolean =>
+    before.verdict === undefined
+      ? findingCode.test(reason.code)
+        ? !before.summary.includes(digestOf(reason))
+        : !before.summary.startsWith(condition)
+      : !isAmong(before.verdict.reasons, reason);
+  const began = verdict.reasons.filter(isNew);
+  const shown = [...new Set([...began, ...verdict.reasons])].slice(0, reasonsMax);
+  const omitted = verdict.reasons.length - shown.length;
   // Reasons often share their advice, which is then given only after the first of them.
-  const advised = reasons.map(({ text, advice }, index) =>
-    advice === '' || reasons.findIndex((other) => other.advice === advice) < index ? text : `${text} ${advice}`,
+  const advised = shown.map(({ text, advice }, index) =>
+    advice === '' || shown.findIndex((other) => other.advice === advice) < index ? text : `${text} ${advice}`,
   );
   const sentences = [...advised, ...(omitted > 0 ? [`And ${omitted} more.`] : [])];
-  const text = sentences.length === 0 ? headlines[condition] : `${headlines[condition]}: ${sentences.join(' ')}`;
-  return { kind: 'verdict', node, condition, state, canFailOver, reasons, text };
+  const present = sentences.length === 0 ? headlines[condition] : `${headlines[condition]}: ${sentences.join(' ')}`;
+  const ended = before.verdict?.reasons.find((reason) => !isAmong(verdict.reasons, reason));
+  const isWorse =
+    verdictConditions.indexOf(condition) > verdictConditions.findIndex((one) => before.summary.startsWith(one));
+  const end = ended === undefined ? 'a finding has ended, but' : `resolved: ${ended.text} But`;
+  const text = began.length > 0 || isWorse || condition === 'healthy' ? present : `${end} ${present}`;
+  return { kind: 'verdict', node, condition, state, canFailOver, reasons: verdict.reasons.slice(0, reasonsMax), text };
 }

@@ -199,8 +199,8 @@ async function answerRequest(
   const { verb, args, id } = request;
   // A notice is an event of the history, which a reader of the history would then have to read again.
   // A drill and a copy of files send many requests in a second.
-  const isPiece = verb === 'procedureStep' && (args as VerbArguments['procedureStep']).table === 'files';
-  const level = verb === 'history' || verb === 'askAsClient' || isPiece ? 'debug' : 'notice';
+  const isPiece = verb === 'procedureStep' && /^(files|work)$/.test((args as VerbArguments['procedureStep']).table);
+  const level = ['history', 'askAsClient', 'plannedWork'].includes(verb) || isPiece ? 'debug' : 'notice';
   if (verbs[verb].rights !== 'read') service.log.write(level, auditLine(request, caller));
   try {
     const outcome = service.handle(...([verb, args, caller] as VerbCall));

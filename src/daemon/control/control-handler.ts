@@ -56,6 +56,7 @@ export interface ControlHandlerOptions {
   readonly watchdogTest?: Pick<ResetTest, 'run'>;
   readonly readiness?: Pick<Readiness, 'check' | 'accept'>;
   readonly unitGuard?: Pick<GuardUpdates, 'change'> | undefined;
+  readonly noteWork?: (note: VerbArguments['plannedWork']) => Promise<void>;
   readonly healthFailover?: Pick<FailoverSetting, 'change'>;
   readonly setupRelay?: Pick<SetupRelay, 'run'>;
   readonly requests?: Pick<Requests, 'ask' | 'cleanup' | 'setting'>;
@@ -197,6 +198,8 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         return options.unitGuard?.change(args.isOn) ?? Promise.resolve(failure('unit-guard-no-systemd'));
       case 'healthFailover':
         return options.healthFailover?.change(args.isOn) ?? Promise.resolve(failure('daemon-starting'));
+      case 'plannedWork':
+        return options.noteWork?.(args).then(() => success(null)) ?? Promise.resolve(failure('daemon-starting'));
       case 'procedureStep':
         return options.setupRelay?.run(args) ?? Promise.resolve(failure('procedure-needs-crm'));
       case 'postgresqlSetup':

@@ -16,10 +16,12 @@ export interface HookContext {
   readonly configuration: Configuration;
   /** True if the peer is not up. Scripts then get HA_DONTASK, so that they do not wait for it. */
   readonly alone: boolean;
+  /** The command that has caused the event. */
+  readonly planned?: string | undefined;
 }
 
 export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context: HookContext): Record<string, string> {
-  const { configuration, alone } = context;
+  const { configuration, alone, planned } = context;
   const { directory, localNode, autoFailback, logging, parameters } = configuration;
   const variables: Record<string, string> = {};
   // `parameters` holds the directives of ha.cf by name. A message field of the same name overrides a directive.
@@ -38,6 +40,7 @@ export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context:
     // Heartbeat set this for both `auto_failback on` and `off`, which replaced its older `nice_failback` directive.
     ...(autoFailback === 'legacy' ? {} : { HA_NICEFAILBACK: 'yes' }),
     ...(alone ? { HA_DONTASK: 'yes' } : {}),
+    ...(planned === undefined ? {} : { HA_PLANNED: printable(planned) }),
     HA_DIR: directory,
     HA_FUNCS: join(directory, 'shellfuncs'),
     HA_RCDIR: join(directory, 'rc.d'),

@@ -12,6 +12,7 @@ import type { ClusterEvent } from '../../core/node/effects.ts';
 import { judgeProgram } from '../../io/process/program-trust.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
+import type { PlannedWork } from '../alerts/planned-work.ts';
 import { hookEnvironment } from './hook-environment.ts';
 import { readHookList } from './hook-list.ts';
 
@@ -20,6 +21,7 @@ export interface HookOptions {
   readonly host: Pick<AgentHost, 'runHook'>;
   /** Returns true if the peer is not up. Hooks then get HA_DONTASK, so that they do not wait for it. */
   readonly alone: () => boolean;
+  readonly work?: () => Pick<PlannedWork, 'task' | 'taskOfLoss'>;
   readonly log: Log;
 }
 
@@ -55,7 +57,9 @@ export function createHooks(options: HookOptions): Hooks {
       const hookEvent = isGiveIp
         ? { ...event, fields: { ...event.fields, t: 'ip-request' } }
         : withDeviceName(event, configuration);
-      const environment = hookEnvironment(hookEvent, { configuration, alone: options.alone() });
+      const isLoss = type === 'stonith' || event.fields['st'] === 'dead';
+      const planned = isLoss ? options.work?.().taskOfLoss : options.work?.().task;
+      const environment = hookEnvironment(hookEvent, { configuration, alone: options.alone(), planned });
       // Heartbeat's `harc` passes the message type as the argument. It ran `local_giveip` from its `ip-request` script,
       // so that hook gets this type.
       for (const file of files.filter((each) => mayRunHook(each, options.log)))

@@ -26,6 +26,7 @@ const formerPeerText =
 async function dismissPeer(context: TaskContext, folder: string, notes: Notes): Promise<Result<unknown>> {
   const { pair, interrupted } = context;
   const [here, there] = pair.nodes;
+  await context.work?.expectAbsence(there);
   if (notes.get('peer') === undefined) {
     const plan: DissolvePlan = { folder };
     const record = {
@@ -61,13 +62,13 @@ function pairSteps({ folder, pair: shared }: DissolvePlan, context: TaskContext)
   ];
 }
 
-function ownSteps({ folder }: DissolvePlan, { pair }: TaskContext): TaskStep[] {
+function ownSteps({ folder }: DissolvePlan, { pair, work }: TaskContext): TaskStep[] {
   const host = pair.on(pair.nodes[0], dissolveSteps);
   const steps: TaskStep[] = [
     {
       title: 'Stop and disable the daemon, which also disarms the watchdog',
       // On the peer, the answer to the previous step must leave before the daemon stops.
-      perform: () => pair.pause(500).then(() => host.stopUnits({})),
+      perform: () => Promise.all([pair.pause(500), work?.end('last')]).then(() => host.stopUnits({})),
     },
     {
       title: 'Remove the firewall rules that "pairbeat init" has added',

@@ -97,6 +97,7 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
     progress(
       node === here ? `This host is reset now. ${sequel}` : `${node} is reset now, and has 15 minutes to return.`,
     );
+    await context.work?.expectAbsence(node, true);
     const beganMs = performance.now();
     const sent = await (how === 'fence'
       ? order('reset')

@@ -16,7 +16,7 @@ import type { TaskRecords } from '../runner/task-record.ts';
 import { type ApplyParts, rollBack, stepsOf } from './apply-plan.ts';
 import { formerDatabase, isNamed } from './choose-data.ts';
 import { type Database, databasesIn, followsPrimary, hintsOf, valueIn } from './configured.ts';
-import { endRun, needsUndo, recordOf } from './interrupted.ts';
+import { endRun, needsUndo, recordOf, taskName } from './interrupted.ts';
 import { makePlan, resourceWithAddress, type Situation } from './make-plan.ts';
 import { onBoth, type Pair } from './pair.ts';
 import type { AddPlan, AddRequest } from './plan.ts';
@@ -178,6 +178,7 @@ function plannedRun(parts: AddParts, plan: AddPlan, cib: Cib): Planned<AddOutcom
       return { outcome: 'dry-run', plan, steps: titles };
     },
     run: {
+      task: taskName,
       steps,
       begin: () => begin(parts, plan, cib),
       async undo(cause) {

@@ -4,7 +4,7 @@ import { bootId } from '../../../io/system/boot-id.ts';
 import { runProgram } from '../init/systemd.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { type RunResult, rebooting } from '../runner/run-procedure.ts';
-import type { Notes, TaskContext } from '../runner/task.ts';
+import { type Notes, rebootNote, type TaskContext } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
 
 interface BootSteps {
@@ -33,11 +33,14 @@ export async function rebootOnce(
   const { pair, interrupted } = context;
   const host = pair.on(node, bootSteps);
   const note = `boot of ${node}`;
+  if (notes.get(rebootNote)) notes.set(rebootNote, '');
   const id = await host.readId({});
   if (!id.ok || id.value !== (notes.get(note) ?? id.value)) return id;
   const prepared = await prepare();
   if (!prepared.ok) return prepared;
   notes.set(note, id.value);
+  if (node === pair.nodes[0]) notes.set(rebootNote, node);
+  await context.work?.expectAbsence(node);
   const asked = await host.reboot({});
   // The shutdown may end systemctl, or the peer's daemon, before the answer.
   if (node === pair.nodes[0]) return asked.ok || interrupted.aborted ? rebooting(node) : asked;

@@ -1,5 +1,6 @@
 /** The course of every command that changes both hosts: check, show the plan, ask, perform the steps, and undo them if one fails. */
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import type { WorkNotes } from './work-notes.ts';
 
 /** What became of the changes of a failed run. After `kept`, they stay, and a later run continues. */
 export type Rollback = 'complete' | 'incomplete' | 'kept';
@@ -21,6 +22,8 @@ export const rebooting = (node: string): RunResult<never> => ({
 export interface Dialogue {
   readonly isDryRun: boolean;
   readonly interrupted: AbortSignal;
+  /** It is absent while no daemon runs. */
+  readonly work?: WorkNotes | undefined;
   progress(line: string): void;
   confirm(question: string): Promise<boolean>;
 }
@@ -31,6 +34,8 @@ export interface Step {
 }
 
 export interface Run<Outcome> {
+  /** The words after `pairbeat`, by which the alerts name the run. */
+  readonly task?: string;
   readonly steps: readonly Step[];
   /** The index at which a resumed run continues. */
   readonly firstStep?: number;
@@ -102,21 +107,28 @@ async function perform<Outcome>(
   dialogue: Dialogue,
   interruptedCode: string,
 ): Promise<RunResult<Outcome>> {
-  const { interrupted, progress } = dialogue;
+  const { interrupted, progress, work } = dialogue;
   const interruption: RunProblem = { code: interruptedCode, fields: {} };
   const begun = await run.begin();
   if (!begun.ok) return begun;
   for (const [at, step] of [...run.steps.entries()].slice(run.firstStep)) {
-    if (interrupted.aborted) return { ok: false, problem: await run.undo(interruption) };
+    const fail = async (problem: RunProblem): Promise<RunResult<never>> => {
+      if (problem.code !== 'procedure-rebooting') await work?.end('failed', step.title);
+      return { ok: false, problem };
+    };
+    if (run.task !== undefined) await work?.running(run.task);
+    if (interrupted.aborted) return fail(await run.undo(interruption));
     progress(`[${at + 1}/${run.steps.length}] ${step.title} ...`);
     const acknowledge = (): void => progress('Interrupted. Waiting for this step to end ...');
     interrupted.addEventListener('abort', acknowledge);
     const result = await step.perform().finally(() => interrupted.removeEventListener('abort', acknowledge));
-    if (!result.ok && result.problem.rollback === 'kept') return result;
+    if (!result.ok && result.problem.rollback === 'kept') return fail(result.problem);
     // Ctrl-C also ends the programs of a step, whose errors then explain nothing.
-    if (!result.ok) return { ok: false, problem: await run.undo(interrupted.aborted ? interruption : result.problem) };
+    if (!result.ok) return fail(await run.undo(interrupted.aborted ? interruption : result.problem));
   }
-  return success(await run.finish());
+  const outcome = await run.finish();
+  await work?.end('done');
+  return success(outcome);
 }
 
 /** Performs actions until one fails. */

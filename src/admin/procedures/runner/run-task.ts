@@ -10,7 +10,15 @@ import {
   runProcedure,
   type Unfinished,
 } from './run-procedure.ts';
-import type { Held, RecordedTask, Summary, Task, TaskContext, TaskStep } from './task.ts';
+import {
+  type Held,
+  type RecordedTask,
+  rebootNote,
+  type Summary,
+  type Task,
+  type TaskContext,
+  type TaskStep,
+} from './task.ts';
 import type { TaskRecord, TaskRecords } from './task-record.ts';
 import { TaskRun } from './task-run.ts';
 import { checkOnline } from './wait.ts';
@@ -34,8 +42,9 @@ export const plainOutcome = (outcome: TaskOutcome['outcome'], line: string): Tas
   steps: [],
 });
 
-const contextOf = ({ pair, interrupted, progress, warn }: TaskParts): TaskContext => ({
+const contextOf = ({ pair, interrupted, progress, warn, work }: TaskParts): TaskContext => ({
   pair,
+  work,
   interrupted,
   warn,
   progress: (line) => progress(`  ${line}`),
@@ -131,10 +140,13 @@ function planned(task: RecordedTask<unknown>, record: TaskRecord, parts: TaskPar
     kind: 'planned',
     question: task.question,
     show() {
-      parts.showPlan([...lines, ...resumption], steps);
+      if (record.notes[rebootNote] && !parts.isDryRun)
+        parts.progress(`"pairbeat ${task.name}" continues after the reboot of ${record.nodes[0]}.`);
+      else parts.showPlan([...lines, ...resumption], steps);
       return { ...plainOutcome('dry-run', 'This was a dry run, so nothing was changed.'), data, steps };
     },
     run: {
+      task: task.name,
       steps: run.steps,
       firstStep: run.firstStep,
       begin: () => run.begin(),

@@ -1,11 +1,13 @@
 /** A procedure for a running pair in crm mode. Its plan is data, which `run-task.ts` records, resumes and undoes. */
 import type { Problem, Result } from '../../../core/base/result.ts';
 import type { RunningPair } from './running-pair.ts';
+import type { WorkNotes } from './work-notes.ts';
 
 export interface TaskContext {
   readonly pair: RunningPair;
   /** Ctrl-C aborts it, except during an undo. */
   readonly interrupted: AbortSignal;
+  readonly work?: WorkNotes | undefined;
   /** Prints a line below the title of the step. */
   progress(line: string): void;
   warn(problem: Problem): void;
@@ -16,6 +18,9 @@ export interface Notes {
   get(name: string): string | undefined;
   set(name: string, value: string): void;
 }
+
+/** This note has a text from the reboot of the command's own host until the run has continued. */
+export const rebootNote: string = 'rebooting';
 
 /** `perform` and `undo` may each be repeated, and may find the other's work half done or not begun. */
 export interface TaskStep {

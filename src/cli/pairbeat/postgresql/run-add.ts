@@ -10,6 +10,7 @@ import { refuseBesideTask, takeLock } from '../../../admin/procedures/runner/act
 import { resumedRecords } from '../../../admin/procedures/runner/resume-unit.ts';
 import type { RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
 import { runningPair as taskPair } from '../../../admin/procedures/runner/running-pair.ts';
+import { WorkNotes } from '../../../admin/procedures/runner/work-notes.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { fail, type Invocation, succeed } from '../../common/report.ts';
@@ -75,16 +76,15 @@ export async function runAdd(invocation: Invocation, directories: Directories, f
   const { node, cluster } = status.value;
   const peer = cluster === undefined ? '' : peerOf(cluster, node);
   const dialogue = dialogueOf(invocation, flags);
+  const tasksPair = taskPair(directories, [node, peer], invocation.request);
   const parts: AddParts = {
     ...dialogue,
+    work: new WorkNotes(tasksPair),
     pair,
     records: resumedRecords(directories.stateDir),
     showPlan: (plan, steps) => dialogue.print(planText(columns, plan, steps)),
   };
-  const result: RunResult<AddOutcome> = await refuseBesideTask(
-    taskPair(directories, [node, peer], invocation.request),
-    taskName,
-  )
+  const result: RunResult<AddOutcome> = await refuseBesideTask(tasksPair, taskName)
     .then((idle) => (idle.ok ? addPostgresql(request.value, parts) : idle))
     .finally(unlock);
   if (result.ok) return succeed(invocation, outcomeData(result.value), () => outcomeText(columns, result.value));

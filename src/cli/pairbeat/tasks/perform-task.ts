@@ -8,6 +8,7 @@ import { runTask, type TaskOutcome, type TaskParts } from '../../../admin/proced
 import { type Both, type RunningPair, runningPair } from '../../../admin/procedures/runner/running-pair.ts';
 import type { Summary, Task } from '../../../admin/procedures/runner/task.ts';
 import type { TaskRecords } from '../../../admin/procedures/runner/task-record.ts';
+import { WorkNotes } from '../../../admin/procedures/runner/work-notes.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeDurably } from '../../../durable/files.ts';
@@ -66,8 +67,10 @@ export async function withTaskParts<Value>(
   const failureFile = join(directories.stateDir, taskFailureName);
   if (!flags.dryRun && existsSync(failureFile)) removeDurably(failureFile);
   const { print, ...dialogue } = dialogueOf(invocation, flags);
+  const pair = runningPair(directories, nodes.value, request);
   return use({
-    pair: runningPair(directories, nodes.value, request),
+    pair,
+    work: new WorkNotes(pair),
     records,
     ...dialogue,
     showPlan(lines, steps) {

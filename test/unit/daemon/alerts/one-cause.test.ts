@@ -77,8 +77,8 @@ it.each(['', 'node1', 'node2'])('each finding is sent once, and so is its end (n
     await hold(...codes);
   expect(got.mail).toEqual([
     'the cluster is degraded: link',
-    'the cluster is degraded: link agent-finding',
-    'a finding has ended, but the cluster is degraded: link',
+    'the cluster is degraded: agent-finding link',
+    'resolved: agent-finding But the cluster is degraded: link',
     'the cluster is healthy again',
   ]);
   expect(got.webhook).toEqual(got.mail);

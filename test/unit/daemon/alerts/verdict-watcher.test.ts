@@ -33,7 +33,11 @@ function watching(disk = memoryDisk()) {
 it('reports each lasting change once', async () => {
   const { hold, texts } = watching();
   for (const verdict of [healthy, down, down, unprotected, healthy]) await hold(verdict, longMs);
-  expect(texts).toEqual([downText, 'the cluster cannot fail over', 'the cluster is healthy again']);
+  expect(texts).toEqual([
+    downText,
+    'resolved: web runs nowhere. But the cluster cannot fail over',
+    'the cluster is healthy again',
+  ]);
 });
 
 it('reports nothing for a slow handover', async () => {
@@ -71,6 +75,21 @@ it('after a restart, does not repeat the problem but gives the all-clear', async
   await hold(down, longMs);
   await hold(healthy, longMs);
   expect(texts).toEqual(['the cluster is healthy again']);
+});
+
+it('after a restart, the text still begins with the new finding', async () => {
+  const disk = memoryDisk();
+  const withFindings = (...texts: string[]): Verdict => ({
+    state: 'degraded',
+    canFailOver: true,
+    reasons: texts.map((text) => ({ state: 'degraded', code: 'agent-finding', text, advice: '' })),
+  });
+  const first = watching(disk);
+  await first.hold(withFindings('Old.'), longMs);
+  first.stop();
+  const { hold, texts } = watching(disk);
+  await hold(withFindings('Old.', 'New.'), longMs);
+  expect(texts).toEqual(['the cluster is degraded: New. Old.']);
 });
 
 it('builds the model once a minute while nothing changes', async () => {
