@@ -145,8 +145,10 @@ function conditionOf({ state, canFailOver }: Verdict): Condition {
 const isMoving = ({ resources }: ClusterModel): boolean =>
   resources.some(({ on }) => Object.values(on).some(({ state }) => state === 'starting' || state === 'stopping'));
 
-const isAmong = (reasons: readonly VerdictReason[], { code, text }: VerdictReason): boolean =>
-  reasons.some((other) => other.code === code && (other.text === text || !findingCode.test(code)));
+const isAmong = (reasons: readonly VerdictReason[], { code, subject, text }: VerdictReason): boolean =>
+  reasons.some(
+    (other) => other.code === code && (findingCode.test(code) ? other.text === text : other.subject === subject),
+  );
 
 /** The text begins with the news, because the subject of a mail has room for little else. */
 function verdictAlert(node: string, verdict: Verdict, before: Told): VerdictAlert {
