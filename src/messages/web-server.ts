@@ -46,8 +46,7 @@ export const webServerMessages = {
   },
   'web-rights-missing': {
     what: 'This server lacks the rights of the group haclient, so it shows only what every user may see.',
-    advice:
-      'Run "pairbeat add web", or "systemctl disable --now pairbeat-serve" and "systemctl enable --now pairbeat-web".',
+    advice: 'Run "pairbeat add web", or "systemctl enable --now pairbeat-web".',
   },
   'web-sign-in-needed': { what: 'This needs a sign-in.', advice: 'Sign in. A session ends after 15 idle minutes.' },
   'web-sign-in-refused': { what: 'The name or the password is wrong.' },

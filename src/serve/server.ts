@@ -4,15 +4,18 @@
  * tool, so HTTP clients cannot delay a keepalive. The status is cached briefly, which limits the load on the daemon.
  */
 
+import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
+import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { statusFor } from '../protocol/public-view.ts';
 import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { StatusReport } from '../protocol/status.ts';
 import { jsonResponse, type PageResponse, pages } from './pages.ts';
+import { divertPlainHttp, type SharedPort, sharePort } from './shared-port.ts';
 import { streamsMax } from './web/event-streams.ts';
 import { checkSignIn, loadCredentials, type Tls, type WebOptions } from './web/options.ts';
 import { isWebPath, WebServer } from './web/web-server.ts';
@@ -34,13 +37,29 @@ const statusTimeoutMs = 3000;
 /** The web page's streams and its waiting requests cannot use up the connections. */
 const connectionsMax = streamsMax + 128;
 const requestTimeoutMs = 5000;
+/** How often pairbeat-serve checks whether the page's server needs the port, and how often that server tries to get it. */
+const sharedPortMs = 500;
+const sharedPortAttempts = 20;
 
 /** Problem codes: serve-address-unusable, web-tls-unusable, web-option-needs-tls, web-option-needs-accounts. */
 export async function serve(options: ServeOptions): Promise<Result<RunningServer>> {
   const credentials = await loadCredentials(options);
   if (!credentials.ok) return credentials;
   const server = createLimitedServer(credentials.value.tls);
-  const listening = await listen(server, options.address, options.port);
+  const { address: host, port, metricLabels, environment } = options;
+  const hasTls = credentials.value.tls !== undefined;
+  const shared = sharePort(environment?.['RUNTIME_DIRECTORY'] ?? '', { address: host, port, hasTls, metricLabels });
+  const read = sharedStatus(options.runDir);
+  if (shared?.isPage && hasTls)
+    divertPlainHttp(server, shared, requestTimeoutMs, (socket, settings) =>
+      createLimitedServer(undefined)
+        .on('request', (request, response) => {
+          response.shouldKeepAlive = false;
+          void answer(request, response, read, settings).catch(() => response.destroy());
+        })
+        .emit('connection', socket),
+    );
+  const listening = await listenBeside(shared, server, options);
   if (!listening.ok) return listening;
   // Only now is it known whether a name in `address` stands for loopback.
   const { address } = listening.value;
@@ -48,16 +67,20 @@ export async function serve(options: ServeOptions): Promise<Result<RunningServer
   if (!checked.ok) return closeAll(server).then(() => checked);
   const hosts = [options.address, ...(options.hosts ?? [])];
   const web = new WebServer({ ...options, hosts }, address, credentials.value);
-  const read = sharedStatus(options.runDir);
   const handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    const url = new URL(request.url ?? '/', 'http://node');
-    if (isWebPath(url.pathname)) return web.respond(request, response, url);
-    // Request bodies are discarded.
-    request.resume();
-    send(response, await respond(request, url, read, options));
+    const url = urlOf(request);
+    return isWebPath(url.pathname) ? web.respond(request, response, url) : answer(request, response, read, options);
   };
   server.on('request', (request, response) => void handle(request, response).catch(() => response.destroy()));
+  const yielding =
+    shared?.isPage === false
+      ? setInterval(() => {
+          if (shared.otherAt(host) === undefined) void (server.listening || listen(server, host, port));
+          else if (server.listening) void closeAll(server);
+        }, sharedPortMs)
+      : undefined;
   const close = (): Promise<void> => {
+    clearInterval(yielding);
     web.close();
     return closeAll(server);
   };
@@ -71,6 +94,8 @@ function createLimitedServer(tls: Tls | undefined): Server | TlsServer {
     tls === undefined
       ? createServer(limits)
       : createTlsServer({ ...limits, ...encryption, cert: tls.cert, key: tls.key });
+  // A connection that cannot be accepted must not end the process.
+  server.on('error', () => undefined);
   server.maxConnections = connectionsMax;
   server.headersTimeout = requestTimeoutMs;
   server.timeout = 2 * requestTimeoutMs;
@@ -122,20 +147,46 @@ async function respond(
   return page({ status: status.ok ? status.value : undefined, seconds, query: url.searchParams, metricLabels });
 }
 
-function send(response: ServerResponse, { code, type, body }: PageResponse): void {
+const urlOf = ({ url = '/' }: IncomingMessage): URL => new URL(url, 'http://node');
+
+async function answer(
+  request: IncomingMessage,
+  response: ServerResponse,
+  read: () => Promise<StatusSample>,
+  settings: MetricSettings,
+): Promise<void> {
+  // Request bodies are discarded.
+  request.resume();
+  const { code, type, body } = await respond(request, urlOf(request), read, settings);
   response.writeHead(code, { 'content-type': type, 'x-content-type-options': 'nosniff' }).end(body);
 }
 
-function listen(server: Server, host: string, port: number): Promise<Result<{ address: string; port: number }>> {
-  return new Promise((resolve) => {
-    server.once('error', (error: NodeJS.ErrnoException) =>
-      resolve(failure('serve-address-unusable', { address: host, port, reason: error.code ?? error.message })),
-    );
-    server.listen(port, host, () => {
-      const bound = server.address();
-      resolve(success(typeof bound === 'object' && bound !== null ? bound : { address: host, port }));
-    });
-  });
+type Endpoint = Pick<RunningServer, 'address' | 'port'>;
+
+/** The page's server waits until pairbeat-serve has given up the port. That one starts without the port if it is taken. */
+async function listenBeside(
+  shared: SharedPort | undefined,
+  server: Server,
+  { address, port }: Endpoint,
+): Promise<Result<Endpoint>> {
+  for (let attempt = 1; ; attempt += 1) {
+    if (shared?.isPage === false && shared.otherAt(address))
+      return success({ address: address === 'localhost' ? '127.0.0.1' : address, port });
+    const listening = await listen(server, address, port);
+    if (listening.ok || !shared?.otherAt(address) || attempt === sharedPortAttempts) return listening;
+    await delay(sharedPortMs);
+  }
+}
+
+async function listen(server: Server, host: string, port: number): Promise<Result<Endpoint>> {
+  try {
+    await once(server.listen(port, host), 'listening');
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    return failure('serve-address-unusable', { address: host, port, reason: code ?? message });
+  }
+  const bound = server.address();
+  return success(typeof bound === 'object' && bound !== null ? bound : { address: host, port });
 }
 
 async function closeAll(server: Server): Promise<void> {

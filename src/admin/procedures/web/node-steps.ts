@@ -173,7 +173,7 @@ async function setUnits(wanted: Units, restarts: boolean): Promise<Result<void>>
   const present = await readUnits();
   if (!present.ok) return present;
   const commands: Argv[] = [['systemctl', 'daemon-reload']];
-  // The two units conflict, so the one that is not wanted comes first.
+  // The two units of release 1.2.0 conflict, so the one that is not wanted comes first.
   for (const name of wanted.web.isActive ? (['serve', 'web'] as const) : (['web', 'serve'] as const)) {
     const [is, { isEnabled, isActive }] = [present.value[name], wanted[name]];
     const add = (verb: string): number => commands.push(['systemctl', verb, '--', unitNames[name]]);

@@ -45,6 +45,7 @@ export interface Wanted {
   readonly hosts: readonly string[];
   readonly certificate?: KeyPair | 'self-signed' | undefined;
   readonly account?: Account | undefined;
+  readonly replacesHttp?: boolean;
 }
 
 /** `pair` is absent if the host keeps its files. */
@@ -175,9 +176,10 @@ export function changeToPage(
   };
   const change = { node, before: files, after };
   const readAtStart: readonly string[] = [webFiles.key, webFiles.certificate, webFiles.environment];
+  const replacesServe = wanted.replacesHttp || (isOnNetwork(site.survey) && !isInUse(units.web));
   return {
     ...change,
-    units: { before: units, after: { web: on, serve: off, hasDropIn: true } },
+    units: { before: units, after: { web: on, serve: replacesServe ? off : units.serve, hasDropIn: true } },
     restarts: !units.hasDropIn || changedNames(change).some((name) => readAtStart.includes(name)),
     opened: blocks,
     closed: known.filter((rule) => rule.port !== port),

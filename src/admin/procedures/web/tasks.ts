@@ -103,7 +103,7 @@ export const addWebTask: Task<AddWebRequest, WebPlan> = {
           `The page on ${nodes} was set up by hand. Its options move to ${webPath('environment')}, and it will speak only HTTPS.`,
       ),
       ...where(
-        ({ units }) => isInUse(units.before.serve),
+        ({ units }) => isInUse(units.before.serve) && !isInUse(units.after.serve),
         (nodes) => `The page replaces pairbeat-serve on ${nodes}. The metrics and health checks will then need HTTPS.`,
       ),
     ];
