@@ -1,6 +1,7 @@
 /** The steps that `pairbeat add service` and `add address` share. */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { certificateFindings } from '../../../readiness/host/web-check.ts';
 import { checkReadiness } from '../../readiness.ts';
 import { findDefinition, outermostParentOf } from '../../resources.ts';
 import { followsPrimary } from '../postgresql/configured.ts';
@@ -116,6 +117,8 @@ export async function additionReport({ pair }: TaskContext, addition: Addition, 
   const warnings = (cluster.ok ? cluster.value.verdict.reasons : [])
     .filter(({ code }) => /^(readiness-|survival-not-ready$)/.test(code))
     .map(({ text, advice }) => `${text} ${advice}`.trim());
+  const addresses = cluster.ok ? cluster.value.resources.flatMap(({ address }) => address ?? []) : [];
+  warnings.push(...certificateFindings(pair.directories.haDir, addresses).map(({ text }) => text));
   return {
     lines: [
       `${name} runs as the resource ${id} ${placeText(addition, node)}.`,

@@ -9,6 +9,7 @@
 import { type CibSnapshot, isUnchanged } from '../../../admin/cib-session.ts';
 import { CommitRetries } from '../../../admin/commit-retries.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
+import { certificateWarnings } from '../../../admin/procedures/web/new-addresses.ts';
 import { keeping } from '../../../admin/temporary-change.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
@@ -77,6 +78,9 @@ function attemptChange(call: Call, edit: (cib: Cib) => Result<CibChange>, retrie
     }
     if (!committed.ok) return call.refuse(committed.problem);
     for (const warning of unsupportedOptionWarnings(snapshot.root, cibToTree(cib))) printWarning(context, warning);
+    if (source.isLive)
+      for (const warning of certificateWarnings(context.system.directories.haDir, snapshot.cib, cib))
+        printWarning(context, warning);
     // `notice` is a warning that the commit is stored on this node only.
     const { difference, notice } = committed.value;
     printWarning(context, notice);

@@ -10,6 +10,7 @@
  */
 
 import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
+import { certificateWarnings } from '../../../admin/procedures/web/new-addresses.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
@@ -100,8 +101,11 @@ export async function commit(call: Call): Promise<number> {
   // `notice` is a warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);
   const unfenced = isForCluster ? await missingFenceDevice(context, snapshot.cib, after.cib) : undefined;
-  if (unfenced !== undefined) warnings.push(unfenced);
-  printWarning(context, unfenced);
+  const uncovered = isForCluster ? certificateWarnings(system.directories.haDir, snapshot.cib, after.cib) : [];
+  for (const warning of [unfenced ?? [], uncovered].flat()) {
+    warnings.push(warning);
+    printWarning(context, warning);
+  }
   if (confirmMs !== undefined && !options.json) system.terminal.out(deadlineText(confirmMs, isForCluster));
   // This prints the result and, with `crm --wait`, waits until the cluster has carried out the change.
   return answerAfterWaiting(call, done.value, { ...done.value, ...preview, warnings }, '');

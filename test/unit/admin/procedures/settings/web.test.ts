@@ -160,9 +160,17 @@ describe('add web', () => {
     expect([nodes[1].read('accounts').includes('admin'), nodes[1].starts]).toEqual([false, 1]);
   });
 
+  it('leaves the metrics on loopback running', async () => {
+    const { nodes, runs } = pair();
+    nodes[1].units = { ...nodes[1].units, serve: on };
+    await runs.run(addWebTask, request);
+    expect(nodes[1].units).toMatchObject({ web: on, serve: on });
+  });
+
   it('renews its own certificate when the status notes the expiry, and keeps the names', async () => {
     const { nodes, runs } = pair();
-    const notes = async () => (await webCheck.run({ directories: nodes[1] } as unknown as CheckContext)).findings;
+    const notes = async () =>
+      (await webCheck.run({ directories: nodes[1], clusterAddresses: [] } as unknown as CheckContext)).findings;
     await runs.run(addWebTask, { ...request, hosts: ['ha.example.com'] });
     expect(await notes()).toEqual([]);
     vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 800 * dayMs });
@@ -231,7 +239,7 @@ describe('add web', () => {
     const { nodes, runs } = pair();
     writeFileSync(nodes[0].path('accounts'), accountsText([ann]));
     await runs.run(addWebTask, { hosts: [], certificate: usersKeyPair([serviceAddress], Date.now() - 810 * dayMs) });
-    const { findings } = await webCheck.run({ directories: nodes[1] } as unknown as CheckContext);
+    const { findings } = await webCheck.run({ directories: nodes[1], clusterAddresses: [] } as unknown as CheckContext);
     expect([nodes[1].options.actions, findings[0]?.text]).toEqual([true, expect.stringContaining('--cert')]);
   });
 
