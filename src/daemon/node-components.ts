@@ -488,6 +488,7 @@ export class NodeComponents {
       readiness: this.readiness.nodes,
       rehearsal: this.#parts.crm && this.readiness.rehearsal,
       unitGuard: this.units?.report(),
+      requests: this.requests.setting.current(),
       lastFailover: recorder.lastFailover(nowUs),
       counters: { ...this.#lifeCycle.control()?.counters(), kernelDropped: network.dropped?.() ?? 0 },
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),

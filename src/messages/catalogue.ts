@@ -7,6 +7,7 @@
  * command can receive from a newer daemon, is shown with its raw fields.
  */
 
+import { durationText } from '../core/base/duration-text.ts';
 import type { Problem } from '../core/base/result.ts';
 import { promotedSuffix } from '../core/config/crm-configuration.ts';
 import { administrationMessages } from './administration.ts';
@@ -215,6 +216,9 @@ function fillTemplate(template: string, fields: Problem['fields']): string {
   return template
     .replace(/\[([^[\]]*)\]/g, (_whole, part: string) =>
       [...part.matchAll(/\{(\w+)\}/g)].every((match) => present(match[1] ?? '')) ? part : '',
+    )
+    .replace(/\{(\w+)\} ms\b/g, (whole, name: string) =>
+      Number(fields[name]) >= 1000 ? durationText(Number(fields[name])) : whole,
     )
     .replace(/\{(\w+)\}(\.?)/g, (_whole, name: string, end: string) => {
       const value = present(name) ? displayField(fields[name] ?? '') : `(${name} not given)`;

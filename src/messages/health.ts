@@ -88,7 +88,7 @@ export const healthMessages = {
   'condition-changing': { what: 'A part of {group} is restarting on {node}.' },
   'condition-peer-dead': {
     what: '{peer} is dead or unreachable: if {node} fails too, no node takes over.',
-    advice: 'Bring {peer} back.',
+    advice: 'Bring {peer} back. If it is lost for good, install a new host and run "pairbeat replace {peer}".',
   },
   'condition-peer-left': {
     what: 'heartbeat was stopped on {peer}: if {node} fails, no node takes over.',
@@ -96,7 +96,8 @@ export const healthMessages = {
   },
   'condition-peer-never': {
     what: '{peer} has not been heard since this node started or rejoined: if {node} fails, no node takes over.',
-    advice: 'Check that heartbeat runs there, and that the links and authkeys are the same on both nodes.',
+    advice:
+      'Check that heartbeat runs there, and that the links and authkeys are the same on both nodes. If it is lost for good, see "pairbeat replace".',
   },
   'condition-peer-deaf': {
     what: '{peer} does not receive the keepalives of {node}, so resources cannot move between them.',

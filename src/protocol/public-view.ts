@@ -30,7 +30,8 @@ export function statusFor({ isOperator }: Reader, complete: StatusReport): Statu
   if (isOperator) return status;
   // `configurationDifference` quotes the configuration lines in which the two nodes differ.
   const { configurationDifference: _files, earlierFailures: _errors, readiness: _findings, ...rest } = status;
-  const visible = withPublicFindings(rest);
+  const { requests: _urls, alertRecipients: _recipients, ...open } = rest;
+  const visible = withPublicFindings(open);
   const { witness } = status;
   return {
     ...visible,

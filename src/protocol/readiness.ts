@@ -55,6 +55,15 @@ export interface Checked {
   readonly resource?: string;
   /** A few words for a list, such as `nginx -t` or `TCP ports 80, 443`. */
   readonly what: string;
+  readonly files?: CopiedFiles;
+}
+
+/** One host's state of the paths of `pairbeat add files`. */
+export interface CopiedFiles {
+  /** `agreement` identifies the content on which the hosts have last agreed. It is absent if the path has changed since. */
+  readonly paths: readonly { readonly path: string; readonly agreement: string | undefined }[];
+  /** The latest previous versions. */
+  readonly versions: readonly { readonly name: string; readonly paths: readonly string[] }[];
 }
 
 export interface CheckedResource {

@@ -8,6 +8,7 @@
  */
 
 import type { FailoverReport } from '../core/journal/waterfall.ts';
+import type { UnitRequest } from '../core/network/client-request.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { NodeReadiness } from './readiness.ts';
 import type { RehearsalStatus } from './rehearsal.ts';
@@ -87,6 +88,9 @@ export interface StatusReport {
   readonly earlierFailures?: readonly EarlierFailure[];
   /** It is absent on a machine without systemd. */
   readonly unitGuard?: UnitGuardReport;
+  /** The requests that monitor the units, and the recipients of alerts without secrets. Only operators get them. */
+  readonly requests?: readonly UnitRequest[];
+  readonly alertRecipients?: readonly string[];
   /** This node's setting of `pairbeat health-failover`. */
   readonly healthFailover?: { readonly isOn: boolean };
   /** What each node has checked and found, once it has a result. */

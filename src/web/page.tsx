@@ -15,6 +15,7 @@ import { BothViewsPanel } from './panels/both-views.tsx';
 import { DemoPanel } from './panels/demo.tsx';
 import { ReadinessPanel } from './panels/readiness.tsx';
 import { ResourcesPanel } from './panels/resources.tsx';
+import { FilesPanel, SettingsPanel } from './panels/settings.tsx';
 import { TimelinePanel } from './panels/timeline.tsx';
 import { TopologyPanel } from './panels/topology.tsx';
 import { VerdictPanel } from './panels/verdict.tsx';
@@ -81,6 +82,8 @@ function StatusPanels({ view: { own, links, nowMs } }: { readonly view: PageView
         <WhatIfPanel status={status} model={model} />
         <VersionsPanel canUndo={status.resourceManager === 'crm'} />
       </div>
+      <FilesPanel nodes={status.readiness ?? []} />
+      <SettingsPanel status={status} />
     </div>
   );
 }

@@ -83,7 +83,7 @@ async function endureLoad(site: Site): Promise<boolean> {
   // The standby refuses an address that still answers ARP, so a false verdict may show only in its log.
   const verdicts = (): number =>
     site.hosts.flatMap(
-      (host) => host.read('/var/log/ha-log').match(/has been silent for [\d.]+ ms; its deadtime/g) ?? [],
+      (host) => host.read('/var/log/ha-log').match(/has been silent for [\d.]+ m?s; its deadtime/g) ?? [],
     ).length;
   const nginxStarts = async (): Promise<string> =>
     (await site.both((host) => host.must(['systemctl', 'show', '--property=InvocationID', 'nginx']))).join();

@@ -1,4 +1,5 @@
 /** Formats the events of the history, for `pairbeat timeline` and `crm history`. Times are in the local time zone. */
+import { withReadableTimes } from '../../core/base/duration-text.ts';
 import type { HistoryEvent } from '../../core/journal/history/event.ts';
 import { plainText } from '../../messages/plain-text.ts';
 import type { Terminal } from './terminal.ts';
@@ -9,7 +10,8 @@ const tones: Readonly<Record<string, Tone>> = { warning: 'doubtful', error: 'bad
 
 /** Returns the sentence of an event, with the number of similar events that it stands for. */
 export function historyEventText({ text, folded }: Pick<HistoryEvent, 'text' | 'folded'>): string {
-  return folded === undefined ? text : `${text} (${folded.count} times since ${formatTime(folded.sinceMs / 1000, 0)})`;
+  const count = folded ? ` (${folded.count} times since ${formatTime(folded.sinceMs / 1000, 0)})` : '';
+  return withReadableTimes(text) + count;
 }
 
 /** Lists the events. Without a terminal each is one line, so that grep finds it whole. */

@@ -2,6 +2,7 @@
  * Finds the history events that have no log line, in the records that the daemon writes to its step journal: the start
  * of the daemon, the commands of operators, and each failover with the duration of its phases.
  */
+import { durationText } from '../../core/base/duration-text.ts';
 import type { Problem } from '../../core/base/result.ts';
 import type { HistoryEvent } from '../../core/journal/history/event.ts';
 import { isStep, type JournalRecord } from '../../core/journal/records.ts';
@@ -70,7 +71,7 @@ function failoverMessage(report: FailoverReport, hasStarts: boolean): Problem {
   const result = groups.length === 0 ? withoutGroups : `${groups.slice(0, groupsMax).join(', ')}${more} started here`;
   const phases = report.phases
     .filter(({ startMs, endMs }) => endMs > startMs)
-    .map(({ name, startMs, endMs }) => `${name} ${(endMs - startMs).toFixed(1)} ms`)
+    .map(({ name, startMs, endMs }) => `${name} ${durationText(endMs - startMs)}`)
     .join(', ');
   return { code: 'history-failover', fields: { kind, from, result, ms: totalMs.toFixed(1), phases, protection } };
 }

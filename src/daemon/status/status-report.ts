@@ -13,6 +13,7 @@ import { usPerMs } from '../../core/base/types.ts';
 import { isInternalCheckAttribute } from '../../core/checks/report.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
 import type { Engine } from '../../core/engine.ts';
 import { isHealthFailoverOn } from '../../core/health/report.ts';
 import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
@@ -62,6 +63,7 @@ export interface StatusInputs {
   readonly lastDrill?: StatusReport['lastDrill'];
   readonly readiness?: StatusReport['readiness'];
   readonly rehearsal?: StatusReport['rehearsal'];
+  readonly requests?: StatusReport['requests'];
   readonly unitGuard?: StatusReport['unitGuard'];
   readonly counters: Readonly<Record<string, number>>;
   readonly weightAndSiteOf: (node: string) => WeightAndSite;
@@ -101,6 +103,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     // Names a start or stop that is taking long, and the process group of its agent, which an operator could kill.
     ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),
   }));
+  const recipients = configuration.alerting.targets.map((target) => describeAlertTarget(target).replace('alert_', ''));
   return {
     apiVersion: '1',
     product: { name: 'pairbeat', version: inputs.version },
@@ -156,6 +159,8 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ...(inputs.readiness === undefined ? {} : { readiness: inputs.readiness }),
     ...(inputs.rehearsal === undefined ? {} : { rehearsal: inputs.rehearsal }),
     ...(inputs.unitGuard === undefined ? {} : { unitGuard: inputs.unitGuard }),
+    ...(inputs.requests?.length ? { requests: inputs.requests } : {}),
+    ...(recipients.length > 0 && { alertRecipients: recipients }),
     healthFailover: { isOn: isHealthFailoverOn(inputs.engine.node.attributes.hidden) },
   };
 }

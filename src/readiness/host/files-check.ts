@@ -20,6 +20,7 @@ interface ForPeer {
 const parseForPeer: JsonParser<ForPeer> = jsonParser({ type: 'object', required: ['paths', 'stamp', 'agreed'] });
 const retrySeconds = 40;
 const lateSeconds = 150;
+const versionsShown = 5;
 const journalMsMax = 60_000;
 
 function keptPaths({ directories }: Host): string[] | undefined {
@@ -100,8 +101,15 @@ function checkPaths(context: CheckContext, paths: readonly string[]): CheckResul
         'Changed files have not been copied for two minutes, perhaps because they keep changing. Run "pairbeat files sync" to see why',
       ),
     );
+  const files = {
+    paths: paths.map((path, at) => ({
+      path,
+      agreement: agreed[path]?.stamp === stamps[at] ? agreed[path]?.id : undefined,
+    })),
+    versions: records.readState(directories).versions.slice(0, versionsShown),
+  };
   return {
-    checked: [{ what: `copies of ${paths.join(', ')}` }],
+    checked: [{ what: `copies of ${paths.join(', ')}`, files }],
     findings,
     memory: [...(asksForCopy ? [inputs, now] : [triedInputs, triedAt]), openSince].join(' '),
     forPeer: JSON.stringify(own),

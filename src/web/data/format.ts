@@ -1,11 +1,6 @@
 /** Formats times and durations for the page. Times are in the browser's time zone. */
 
-/** Returns a duration with about three significant digits, such as `0.42 ms`, `2.71 s` or `3 min`. */
-export function durationText(ms: number): string {
-  if (ms < 999.5) return `${Number(ms.toPrecision(ms < 1 ? 2 : 3))} ms`;
-  if (ms < 99_950) return `${Number((ms / 1000).toPrecision(3))} s`;
-  return ageText(ms);
-}
+export { durationText } from '../../core/base/duration-text.ts';
 
 /** Returns an age in its largest whole unit, such as `0 s`, `5 min` or `3 days`. */
 export function ageText(ms: number): string {

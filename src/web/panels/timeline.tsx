@@ -1,6 +1,7 @@
 /** The events of both nodes in the last 30 days, newest first. Each failover opens as a waterfall. */
 import type { JSX } from 'preact';
 import { useContext, useMemo, useState } from 'preact/hooks';
+import { withReadableTimes } from '../../core/base/duration-text.ts';
 import type { HistoryEvent } from '../../core/journal/history/event.ts';
 import type { Timeline } from '../../protocol/web-api.ts';
 import type { Tone } from '../data/cluster.ts';
@@ -125,7 +126,7 @@ function EventRow({
       <span class="muted">{node}</span>
       {failover === undefined ? (
         <span class="event-text">
-          {text}{' '}
+          {withReadableTimes(text)}{' '}
           {folded && (
             <span class="muted">
               ({folded.count} times since {timeText(folded.sinceMs)})
@@ -134,7 +135,7 @@ function EventRow({
         </span>
       ) : (
         <details class="event-text">
-          <summary>{text}</summary>
+          <summary>{withReadableTimes(text)}</summary>
           <Waterfall failover={failover} />
         </details>
       )}

@@ -127,7 +127,7 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
       const history = site.pair.services.get('node2')!.history!;
       history.flushSync();
       const texts = history.latest(50).map(({ text }) => text);
-      expect(texts.join('\n')).toMatch(/has the witness's vote[\s\S]*detect 2\d{3}\.\d ms, lease 8\d{3}\.\d ms/);
+      expect(texts.join('\n')).toMatch(/has the witness's vote[\s\S]*detect 2(\.\d+)? s, lease 8(\.\d+)? s/);
     });
   });
 

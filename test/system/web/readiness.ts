@@ -30,6 +30,10 @@ export const readinessStory: Story = {
       await stranger.sees(readinessCard(node), /sign in/i);
     }
 
+    await visit.sees('#settings', 'Recipients of alerts');
+    await visit.sees('#files', 'Copied files');
+    for (const panel of ['#settings', '#files']) await stranger.sees(panel, /sign in/i);
+
     await testOnNode2('echo "warning: The cache is cold."');
     await seesState('node2', 'ready, with warnings');
     await visit.sees(readinessCard('node2'), 'warning for shop The cache is cold.');

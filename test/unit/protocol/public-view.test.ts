@@ -73,3 +73,10 @@ test.each([
   expect(seen.protection.reason).toMatch(/(fails.*|loaded) \(details for root and the group haclient only\)\.$/);
   expect(seen.protection.reason).not.toContain(secret);
 });
+
+test('other users see neither the requests nor the recipients of alerts', () => {
+  const requests = [{ unit: 'shop.service', url: 'http://10.0.0.1/private', accepts: 'success' } as const];
+  const complete = { ...status, requests, alertRecipients: ['mail private@example.com'] };
+  expect(statusFor({ isOperator: true }, complete)).toMatchObject({ requests, alertRecipients: { length: 1 } });
+  expect(JSON.stringify(statusFor({ isOperator: false }, complete))).not.toContain('private');
+});

@@ -56,7 +56,7 @@ export function phaseBars(
     const startColumn = scale(startMs);
     // Even a very short phase gets one character.
     const bar = ' '.repeat(Math.min(startColumn, barColumns - 1)) + '#'.repeat(Math.max(1, scale(endMs) - startColumn));
-    const times = `${startMs.toFixed(1).padStart(9)} ${`+${(endMs - startMs).toFixed(1)} ms`.padStart(13)}`;
+    const times = `${span(startMs).padStart(10)} ${`+${span(endMs - startMs)}`.padStart(12)}`;
     return `  ${plainText(name).padEnd(names)}${times}  ${bar}\n`;
   });
   return rows.join('');

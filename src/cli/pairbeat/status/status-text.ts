@@ -6,6 +6,7 @@
  * colours a text by its tone. `age` and `span` format durations.
  */
 
+import { durationText } from '../../../core/base/duration-text.ts';
 import { instanceOf } from '../../../core/config/crm-configuration.ts';
 import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
 import { shownAndHidden } from '../../../protocol/contact.ts';
@@ -200,8 +201,8 @@ function healthFailoverLine({ columns }: Terminal, { healthFailover }: StatusRep
 function drillLine(terminal: Terminal, { lastDrill }: StatusReport): string {
   if (lastDrill === undefined) return '';
   const { atMs, who, outcome, outageMs, returnOutageMs, text } = lastDrill;
-  const back = returnOutageMs === undefined ? '' : `, and ${returnOutageMs} ms on the way back`;
-  const outage = outageMs === undefined ? '' : ` with an outage of ${outageMs} ms${back}`;
+  const back = returnOutageMs === undefined ? '' : `, and ${durationText(returnOutageMs)} on the way back`;
+  const outage = outageMs === undefined ? '' : ` with an outage of ${durationText(outageMs)}${back}`;
   const verdict = outcome === 'passed' ? 'passed' : 'FAILED';
   return wrap(
     `Last drill ${formatTime(atMs / 1000, 0)} by ${who}: ${verdict}${outage}. ${text}`,

@@ -40,7 +40,7 @@ function golden(name: string, status: StatusReport): void {
     2,
   )
     .replace(rest.configuration.digest, 'DIGEST')
-    .replace(/Split brain: during a partition of \d+ ms/, 'Split brain: during a partition of SOME ms');
+    .replace(/Split brain: during a partition of [\d.]+ m?s/, 'Split brain: during a partition of SOME ms');
   const prefix = rest.configuration.digest.slice(0, 16);
   expectGolden(
     join(import.meta.dirname, 'golden', `status-${name}.txt`),
