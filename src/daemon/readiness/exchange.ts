@@ -34,6 +34,8 @@ interface Body extends Progress {
 }
 
 const text = { type: 'string' } as const;
+const list = { type: 'array', items: { type: 'object' } } as const;
+const files = { type: 'object', required: ['paths', 'versions'], properties: { paths: list, versions: list } } as const;
 const parseBody: JsonParser<Body> = jsonParser({
   type: 'object',
   required: ['own', 'copy'],
@@ -49,7 +51,7 @@ const parseBody: JsonParser<Body> = jsonParser({
       properties: {
         checked: {
           type: 'array',
-          items: { type: 'object', required: ['what'], properties: { what: text, resource: text } },
+          items: { type: 'object', required: ['what'], properties: { what: text, resource: text, files } },
         },
         findings: {
           type: 'array',
