@@ -597,6 +597,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-restore',
+    purpose: 'pairbeat backup, and pairbeat restore onto two wiped hosts, with PostgreSQL and the web page',
+    tier: 'release',
+    program: program('system/tasks/restore.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'task-alert',
     purpose: 'pairbeat add alert with a real mail server and a login, also when it is interrupted',
     tier: 'release',

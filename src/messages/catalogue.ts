@@ -16,6 +16,7 @@ import { agentMessages } from './agents.ts';
 import { alertAndWebSetupMessages } from './alert-and-web-setup.ts';
 import { alertMessages } from './alerts.ts';
 import { attributeMessages } from './attributes.ts';
+import { backupMessages } from './backup.ts';
 import { checkMessages } from './checks.ts';
 import { cibMessages } from './cib.ts';
 import { commandMessages } from './commands.ts';
@@ -121,6 +122,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Adding a volume': volumeMessages,
   'Growing and repairing a volume': volumeTaskMessages,
   'Replacing a host': replaceMessages,
+  'Backup and restore': backupMessages,
   'Setting up alerts and the web page': alertAndWebSetupMessages,
   'Readiness checks': readinessMessages,
   'The unit guard': unitGuardMessages,

@@ -1,10 +1,9 @@
-/** Lists what each feature does in `remove`, `remove --all`, `replace`, `patch` and a backup. Every part is required. */
+/** Lists what each feature does in `remove`, `remove --all`, `replace`, `patch` and `restore`. Every part is required. */
 import type { DataFeature } from '../../core/agent-kit/traits.ts';
 import type { Result } from '../../core/base/result.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
-import { webFiles } from '../../protocol/web-setup.ts';
-import { alertFileNames } from './alerts/settings.ts';
+import { lostDatabases, lostVolumes } from './backup/lost-data.ts';
 import { fencingDissolution, witnessDissolution } from './dissolve/protection.ts';
 import { dissolveStep as dissolveFiles, restoreStep as restoreFiles } from './files/lifecycle.ts';
 import { databaseRemoval, type RemovedDatabase } from './postgresql/lifecycle.ts';
@@ -14,7 +13,7 @@ import type { OnHost } from './replace/login.ts';
 import { fencingReplacement, witnessReplacement } from './replace/protection.ts';
 import { volumeReplacement } from './replace/volume.ts';
 import type { HostServices } from './resources/hand-over.ts';
-import type { RunningPair } from './runner/running-pair.ts';
+import type { Both, RunningPair } from './runner/running-pair.ts';
 import type { Notes, TaskContext, TaskStep } from './runner/task.ts';
 import { type RemovedVolume, volumeFolders, volumeRemoval } from './volume/lifecycle.ts';
 import { dissolveStep as dissolveWeb, restoreStep as restoreWeb } from './web/lifecycle.ts';
@@ -67,7 +66,20 @@ export interface ReplacementPart {
 
 export type DataReplacementPart = ReplacementPart & Required<Pick<ReplacementPart, 'plan' | 'beforeStart'>>;
 
+/** Replicated data that a restored pair lacks. */
+export interface LostData {
+  /** The primitives that the command in `advice` adds. The first one has the data. */
+  readonly ids: readonly string[];
+  readonly clone: string;
+  /** `hostOf` returns the node that runs a resource, and its peer. Each command is an indented line. */
+  advice(pair: { hostOf(id?: string): Both<string>; readonly megabytes: Readonly<Record<string, number>> }): string[];
+}
+
+/** `addresses` are the IDs of the address resources. */
+export type RestorePart = (saved: Cib, addresses: readonly string[]) => LostData[];
+
 interface Parts {
+  readonly restore: RestorePart;
   readonly remove: RemovalPart;
   readonly removeAll: DissolutionPart;
   readonly replace: ReplacementPart;
@@ -75,16 +87,8 @@ interface Parts {
   readonly patch: (pair: RunningPair, cluster: ClusterModel) => Promise<Result<string[]>>;
 }
 
-interface BackupPart {
-  readonly title: string;
-  /** The files and folders of the feature in the configuration directory. */
-  readonly files: readonly string[];
-  /** Sentences about the data that a backup of the configuration lacks. */
-  readonly omits: string;
-}
-
-type Feature = { readonly [Name in keyof Parts]: Parts[Name] | 'nothing' } & { readonly backup: BackupPart };
-type FeatureWithData = Feature & { readonly remove: RemovalPart; readonly replace: DataReplacementPart };
+type Feature = { readonly [Name in keyof Parts]: Parts[Name] | 'nothing' };
+type FeatureWithData = Feature & Pick<Parts, 'remove' | 'restore'> & { readonly replace: DataReplacementPart };
 type OtherFeature = 'services' | 'fencing' | 'witness' | 'files' | 'web' | 'alerts';
 
 /** The steps of a recorded plan follow this order, so it must not change. */
@@ -94,14 +98,14 @@ export const features: Readonly<Record<DataFeature, FeatureWithData> & Record<Ot
     removeAll: 'nothing',
     replace: databaseReplacement,
     patch: 'nothing',
-    backup: { title: 'PostgreSQL servers', files: [], omits: 'Their databases and settings' },
+    restore: lostDatabases,
   },
   volume: {
     remove: volumeRemoval,
     removeAll: 'nothing',
     replace: volumeReplacement,
     patch: volumeFolders,
-    backup: { title: 'Volumes', files: [], omits: 'The files. Save them on the host that has the volume mounted' },
+    restore: lostVolumes,
   },
   services: {
     remove: 'nothing',
@@ -111,43 +115,43 @@ export const features: Readonly<Record<DataFeature, FeatureWithData> & Record<Ot
         manual.map((id) => `Prepare the data of ${id} on ${node} first, as docs/operate/replace-node.md describes.`),
     },
     patch: 'nothing',
-    backup: { title: 'Other services', files: ['ready.d/', 'rehearsal.d/'], omits: 'Their units, settings and data' },
+    restore: 'nothing',
   },
   fencing: {
     remove: 'nothing',
     removeAll: fencingDissolution,
     replace: fencingReplacement,
     patch: 'nothing',
-    backup: { title: 'Fencing', files: ['fencing/'], omits: 'The accounts on the fence devices' },
+    restore: 'nothing',
   },
   witness: {
     remove: 'nothing',
     removeAll: witnessDissolution,
     replace: witnessReplacement,
     patch: 'nothing',
-    backup: { title: 'Witness', files: ['witness/'], omits: 'The account or certificate at the witness' },
+    restore: 'nothing',
   },
   files: {
     remove: 'nothing',
     removeAll: { beforeResources: dissolveFiles },
     replace: { afterStart: ({ node }, context) => [restoreFiles(context, node)] },
     patch: 'nothing',
-    backup: { title: 'Copied files', files: ['files.json'], omits: 'The files, and their previous versions' },
+    restore: 'nothing',
   },
   web: {
     remove: 'nothing',
     removeAll: { beforeResources: dissolveWeb },
     replace: { afterStart: ({ node }, context) => [restoreWeb(context, node)] },
     patch: 'nothing',
-    backup: { title: 'Web page', files: Object.values(webFiles), omits: "The peer's own key, and the firewall rules" },
+    restore: 'nothing',
   },
-  // `replace` copies the configuration directory, and `remove --all` sets it aside.
+  // `replace` and `backup` copy the configuration directory, and `remove --all` sets it aside.
   alerts: {
     remove: 'nothing',
     removeAll: 'nothing',
     replace: 'nothing',
     patch: 'nothing',
-    backup: { title: 'Alerts', files: alertFileNames, omits: 'Alert agents in other folders' },
+    restore: 'nothing',
   },
 };
 

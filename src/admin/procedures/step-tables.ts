@@ -7,6 +7,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   activity: async () => (await import('./runner/activity.ts')).activitySteps,
   work: async () => (await import('./runner/work-notes.ts')).workSteps,
   resources: async () => (await import('./resources/host-steps.ts')).hostSteps,
+  backup: async () => (await import('./backup/image.ts')).imageSteps,
   compose: async () => (await import('./resources/compose-steps.ts')).composeSteps,
   handOver: async () => (await import('./resources/hand-over.ts')).handOverSteps,
   database: async () => (await import('./postgresql/node/give-back.ts')).databaseSteps,

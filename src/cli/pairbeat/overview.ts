@@ -26,6 +26,8 @@ const tasks = {
     { name: 'maintenance', summary: 'stop managing the resources while you work on them' },
     { name: 'patch', summary: 'update and reboot both hosts, one after the other' },
     { name: 'replace', summary: 'make a new or cloned host the peer' },
+    { name: 'backup', summary: 'save the configuration and all settings in one file' },
+    { name: 'restore', summary: 'make two new hosts the pair of a backup' },
     { name: 'resume', summary: 'continue or undo an interrupted command' },
     { name: 'cleanup', summary: 'clear failed starts and stops' },
     { name: 'unmanage', summary: 'stop managing one group or resource' },

@@ -18,6 +18,8 @@ const loaders: Readonly<Record<SubcommandName, () => Promise<Register>>> = {
   add: async () => (await import('./tasks/add.ts')).addAdd,
   resume: async () => subcommandOf((await import('./tasks/resume.ts')).resume),
   replace: async () => subcommandOf((await import('./tasks/replace.ts')).replace),
+  backup: async () => (await import('./tasks/backup.ts')).addBackup,
+  restore: async () => subcommandOf((await import('./tasks/backup.ts')).restore),
   remove: async () => (await import('./tasks/remove.ts')).addRemove,
   files: async () => (await import('./tasks/files.ts')).addFilesCommand,
   volume: async () => (await import('./tasks/volume.ts')).addVolumeActions,

@@ -34,6 +34,8 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat postgresql': 'promote --dry-run',
   'pairbeat remove': 'absent --dry-run',
   'pairbeat replace': '--help',
+  'pairbeat backup': '--help',
+  'pairbeat restore': '--help',
   'pairbeat resume': '',
   'pairbeat files': '',
   'pairbeat volume': '--json',

@@ -52,7 +52,7 @@ WantedBy=multi-user.target
 `;
 }
 
-function generated(unitDir: string, unit: string): Pick<NewProject, 'name' | 'file'> | undefined {
+export function generated(unitDir: string, unit: string): Pick<NewProject, 'name' | 'file'> | undefined {
   const text = mayBeGenerated(unit) ? textOf(join(unitDir, unit)) : '';
   const [, name, file] = /^# Written by Pairbeat for the Compose project (\S+) in (.+)/.exec(text) ?? [];
   return name === undefined || file === undefined ? undefined : { name, file };

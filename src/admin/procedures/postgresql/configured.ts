@@ -54,7 +54,7 @@ export const lockFileOf = ({ agent, primitive }: Database): string | undefined =
   agent === 'pgsql' ? `${valueIn(primitive.params, 'tmpdir') ?? '/var/lib/pgsql/tmp'}/PGSQL.lock` : undefined;
 
 /** Returns whether a colocation keeps the resource, or its group, with the primary. */
-export function followsPrimary(cib: Cib, resource: string, { clone }: Pick<Database, 'clone'>): boolean {
+export function followsPrimary(cib: Cib, resource: string, { clone }: { readonly clone: Pick<Clone, 'id'> }): boolean {
   const ids = [resource, ...parentsOf(cib, resource).map(({ id }) => id)];
   return cib.configuration.constraints.some((constraint) => {
     if (constraint.kind !== 'colocation' || (parseScore(constraint.score) ?? 0) <= 0) return false;

@@ -165,10 +165,25 @@ async function readNetworks(newHost: NewHost, { cluster }: StatusReport): Promis
   return success([fixed(here.value), fixed(there.value)]);
 }
 
+export async function resolveTargets(haCf: string): Promise<Map<string, string>> {
+  const resolved = new Map<string, string>();
+  for (const name of unicastTargets(haCf)) {
+    const found = isIP(name) === 0 ? await lookup(name).catch(() => undefined) : undefined;
+    if (found !== undefined) resolved.set(name, found.address);
+  }
+  return resolved;
+}
+
+const endOf = ({ link }: Succession, side: 0 | 1) => ({ device: link[side].device, from: link[side === 0 ? 1 : 0].ip });
+
+/** `devices` are those of the broadcast and multicast links. */
+export const incomingOn = (side: 0 | 1, links: readonly Succession[], devices: readonly string[], port: number) =>
+  [...links.map((one) => endOf(one, side)), ...devices.map((device) => ({ device }))].map((one) => ({ ...one, port }));
+
 async function planChanges(
   newHost: NewHost,
   pair: RunningPair,
-  { status, cib, configuration }: Survivor,
+  { status, cib, configuration, needs }: Survivor,
   networks: Both<HostNetworks>,
 ): Promise<Result<Omit<ReplacePlan, 'host' | 'node' | 'proof' | 'isConfigured' | 'needs'>>> {
   const { haDir } = pair.directories;
@@ -176,12 +191,7 @@ async function planChanges(
   if (!before.ok) return before;
   if (!archive.ok) return archive;
   const haCf = decode(before.value['ha.cf']);
-  const resolved = new Map<string, string>();
-  for (const name of unicastTargets(haCf)) {
-    const found = isIP(name) === 0 ? await lookup(name).catch(() => undefined) : undefined;
-    if (found !== undefined) resolved.set(name, found.address);
-  }
-  const linked = withNewLinks(haCf, networks, resolved);
+  const linked = withNewLinks(haCf, networks, await resolveTargets(haCf));
   if (!linked.ok) return linked;
   const { successions } = linked.value;
   let data: DataPlans = { databases: [], volumes: [] };
@@ -190,15 +200,8 @@ async function planChanges(
     if (planned?.ok === false) return planned;
     data = { ...data, ...planned?.value };
   }
-  const endOf = ({ link }: Succession, side: 0 | 1) => ({
-    device: link[side].device,
-    from: link[side === 0 ? 1 : 0].ip,
-  });
   const incoming = (side: 0 | 1) => [
-    ...[
-      ...successions.map((succession) => endOf(succession, side)),
-      ...configuration.links.flatMap(({ kind, device }) => (/^[bm]cast/.test(kind) ? { device } : [])),
-    ].map((link) => ({ ...link, port: configuration.udpport })),
+    ...incomingOn(side, successions, needs.devices, configuration.udpport),
     ...data.volumes.map(({ succession, volume: { port } }) => ({
       ...endOf(succession, side),
       port,

@@ -2,7 +2,7 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { productVersion } from '../../../daemon/version.ts';
 import type { RemoteHost } from '../init/channel.ts';
-import { connectOverSsh, type Login } from '../init/connect.ts';
+import { connectHere, connectOverSsh, type Login } from '../init/connect.ts';
 import type { Host } from '../init/host.ts';
 import { stepsThrough } from '../runner/node-steps.ts';
 import type { NewHostSteps } from './new-host.ts';
@@ -13,6 +13,7 @@ export interface NewHost extends Pick<Host, 'networks'> {
 
 export type OnHost = <Value>(use: (host: NewHost) => Promise<Result<Value>>) => Promise<Result<Value>>;
 
+/** The empty name stands for this host. */
 export type WithHost = <Value>(host: string, use: (host: NewHost) => Promise<Result<Value>>) => Promise<Result<Value>>;
 
 /** A host needs half a minute to notice that an earlier command has lost power. */
@@ -20,7 +21,7 @@ const lockWaitMs = 60_000;
 
 async function open(login: Login): Promise<Result<RemoteHost>> {
   const { host } = login;
-  const remote = await connectOverSsh(login);
+  const remote = await (host === '' ? connectHere(login.environment['PATH']) : connectOverSsh(login));
   if (!remote.ok) {
     const { code, fields } = remote.problem;
     if (code === 'init-host-key') return failure('replace-host-key', { ...fields, name: host.replace(/^.*@/, '') });

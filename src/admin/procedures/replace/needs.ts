@@ -7,6 +7,8 @@ import type { Configuration } from '../../../core/config/configuration.ts';
 import { findFenceProgram } from '../../../io/fencing/find-device.ts';
 import { neededOnBoth } from '../../local/unit-guard/survey.ts';
 import { primitivesWithin } from '../../resources.ts';
+import { generated, unitNameOf } from '../init/compose-unit.ts';
+import type { NewProject } from '../init/host.ts';
 import { type RunProgram, readUnits } from '../init/systemd.ts';
 
 export interface Needs {
@@ -15,6 +17,8 @@ export interface Needs {
   readonly triggers: readonly string[];
   readonly files: readonly { readonly path: string; readonly label: string }[];
   readonly devices: readonly string[];
+  /** The Compose projects whose units Pairbeat has written. A plan of 1.2.0 lacks them. */
+  readonly projects?: readonly Pick<NewProject, 'name' | 'file'>[];
 }
 
 const crmPackage = '/var/lib/dpkg/info/pairbeat-crm.list';
@@ -34,13 +38,17 @@ const linkTargets = (haDir: string): string[] =>
 export async function listNeeds(
   run: RunProgram,
   haDir: string,
-  { links, watchdog, respawnPrograms, alerting }: Configuration,
+  { links, watchdog, respawnPrograms, alerting, groups }: Configuration,
   { configuration }: Cib,
 ): Promise<Result<Needs>> {
   const agents = [...configuration.resources.flatMap(primitivesWithin), ...configuration.templates];
   const typesOf = (...classes: string[]): string[] =>
     agents.flatMap((agent) => (classes.includes(agent.class ?? '') ? (agent.type ?? []) : []));
-  const units = await readUnits(run, typesOf('systemd', 'service', 'lsb'));
+  // In haresources, a script may be the name of a unit.
+  const scripts = groups.flatMap(({ resources }) =>
+    resources.flatMap(({ kind, type, args }) => (type === 'systemd' ? (args[0] ?? []) : kind === 'script' ? type : [])),
+  );
+  const units = await readUnits(run, [...typesOf('systemd', 'service', 'lsb'), ...scripts]);
   if (!units.ok) return units;
   const managed = units.value.filter(({ id, load }) => load === 'loaded' && !neededOnBoth.test(id));
   const triggers = await readUnits(
@@ -65,12 +73,15 @@ export async function listNeeds(
     units: [...new Set(managed.map(({ id }) => id))],
     triggers: triggers.value.flatMap(({ id, isEnabled }) => (isEnabled ? [] : id)),
     files,
+    projects: managed.flatMap(({ id }) => generated('/etc/systemd/system', id) ?? []),
     devices: [...new Set(links.flatMap(({ kind, device }) => (/^[bm]cast/.test(kind) ? device : [])))],
   });
 }
 
-export async function findMissing(run: RunProgram, { units, files, devices }: Needs): Promise<Result<string[]>> {
-  const found = await readUnits(run, units);
+export async function findMissing(run: RunProgram, needs: Needs): Promise<Result<string[]>> {
+  const { units, files, devices, projects = [] } = needs;
+  const isWritten = (unit: string): boolean => projects.some(({ name }) => unitNameOf(name) === unit);
+  const found = await readUnits(run, [...new Set(units.map((unit) => (isWritten(unit) ? 'docker.service' : unit)))]);
   if (!found.ok) return found;
   return success([
     ...found.value.flatMap(({ id, load }) =>

@@ -1,30 +1,20 @@
 /** The steps of `pairbeat replace` on the new host, which they reach over the connection of `pairbeat init`. Each can be repeated. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { failure, success } from '../../../core/base/result.ts';
 import { findingSentence } from '../../../core/config/messages/render-finding.ts';
 import { loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { readIdentity } from '../../../io/files/node-identity.ts';
-import { defaultDirectories } from '../../../protocol/directories.ts';
 import { type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
 import type { Incoming } from '../../firewall-rules.ts';
 import { unitFile } from '../../local/unit-file.ts';
-import type { Host } from '../init/host.ts';
+import { stopEarlierContainers, unitNameOf, writeUnit } from '../init/compose-unit.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
 import { type InitRecord, textAt, writeRecord } from '../init/record.ts';
-import {
-  daemonUnit,
-  type RunProgram,
-  readUnit,
-  readUnits,
-  runEach,
-  runningTriggered,
-  runProgram,
-} from '../init/systemd.ts';
-import { type NodeContext, type NodeStep, performNodeStep } from '../runner/node-steps.ts';
+import { daemonUnit, type RunProgram, readUnit, readUnits, runEach, runningTriggered } from '../init/systemd.ts';
+import type { NodeContext, NodeStep } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { moveAside } from './move-aside.ts';
 import { findMissing, type Needs } from './needs.ts';
@@ -111,7 +101,16 @@ export function newHostSteps(context: NodeContext, run: RunProgram, unitDir: str
     findBlocks: async ({ links }) => success(await findFirewallBlocks(links)),
     clear: ({ needs, stamp }) =>
       inOrder(
-        () => release([daemonUnit, ...needs.triggers, ...needs.units.toReversed()]),
+        () => release([daemonUnit]),
+        ...(needs.projects ?? []).flatMap((project) => [
+          // A repeated step may find Docker stopped, and could then not write the unit.
+          async () =>
+            existsSync(join(unitDir, unitNameOf(project.name)))
+              ? success(undefined)
+              : writeUnit(run, unitDir, { ...project, former: [] }),
+          () => stopEarlierContainers(unitDir, unitNameOf(project.name)),
+        ]),
+        () => release([...needs.triggers, ...needs.units.toReversed()]),
         async () => success(setAside(context, stamp)),
       ),
     async install({ archive, blocks, record }) {
@@ -144,11 +143,3 @@ export function newHostSteps(context: NodeContext, run: RunProgram, unitDir: str
     },
   };
 }
-
-export const performOnNewHost: Host['replace'] = ({ step, input }) =>
-  performNodeStep(
-    { name: 'replace', on: (context) => newHostSteps(context, runProgram, '/etc/systemd/system') },
-    { ...defaultDirectories, node: hostname().toLowerCase() },
-    step,
-    input,
-  );

@@ -18,7 +18,7 @@ const deviceLines = ({ node, hasDevices }: ReplacePlan): string[] =>
 export const fencingReplacement: ReplacementPart = { describe: deviceLines, report: deviceLines };
 
 /** The old host could win the vote of the record that it knows. The nodes create one with a new ID, which only they agree on. */
-function renewWitnessStep(context: TaskContext): TaskStep {
+export function renewWitnessStep(context: TaskContext): TaskStep {
   const { pair } = context;
   const awaitWitness = (): Promise<Result<unknown>> =>
     waitFor(context, settleMs, () =>

@@ -58,7 +58,7 @@ function neededBy(constraint: Constraint, isOwn: (id: string | undefined) => boo
 }
 
 /** Returns the primitives that a primitive follows, through groups, orders and colocations. */
-function prerequisitesOf(cib: Cib, root: string): string[] {
+export function prerequisitesOf(cib: Cib, root: string): string[] {
   const primitivesOf = (name: string): string[] => {
     const named = resourcesNamed(cib, name);
     return named.ok ? named.value.flatMap(primitivesWithin).map(({ id }) => id) : [];

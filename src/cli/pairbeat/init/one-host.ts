@@ -5,7 +5,7 @@ import { clusterPort } from '../../../admin/procedures/init/host.ts';
 import { type LocalHost, localHost } from '../../../admin/procedures/init/local-host.ts';
 import { joinHost } from '../../../admin/procedures/init/pairing.ts';
 import { lockWaitSeconds } from '../../../admin/procedures/init/run-init.ts';
-import { performOnNewHost } from '../../../admin/procedures/replace/new-host.ts';
+import { performOnNewHost } from '../../../admin/procedures/steps-over-ssh.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';

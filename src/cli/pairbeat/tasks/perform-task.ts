@@ -52,12 +52,11 @@ export async function findNodes(runDir: string, records?: TaskRecords): Promise<
 }
 
 export async function withTaskParts<Value>(
-  { invocation, directories, flags }: TaskCall,
+  call: TaskCall,
   use: (parts: TaskParts) => Promise<RunResult<Value>>,
 ): Promise<RunResult<Value>> {
   if (process.getuid?.() !== 0) return failure('procedure-needs-root');
-  const { terminal, request } = invocation;
-  const { columns } = terminal;
+  const { directories, flags } = call;
   const records = resumedRecords(directories.stateDir);
   const nodes = await findNodes(directories.runDir, records);
   if (!nodes.ok) return nodes;
@@ -66,9 +65,18 @@ export async function withTaskParts<Value>(
   if (unlock === undefined) return failure('procedure-busy', { node: nodes.value[0] });
   const failureFile = join(directories.stateDir, taskFailureName);
   if (!flags.dryRun && existsSync(failureFile)) removeDurably(failureFile);
+  return use(taskPartsOf(call, nodes.value, records)).finally(unlock);
+}
+
+export function taskPartsOf(
+  { invocation, directories, flags }: TaskCall,
+  nodes: Both<string>,
+  records: TaskRecords,
+): TaskParts {
+  const { columns } = invocation.terminal;
   const { print, ...dialogue } = dialogueOf(invocation, flags);
-  const pair = runningPair(directories, nodes.value, request);
-  return use({
+  const pair = runningPair(directories, nodes, invocation.request);
+  return {
     pair,
     work: new WorkNotes(pair),
     records,
@@ -77,7 +85,7 @@ export async function withTaskParts<Value>(
       const numbered = steps.map((title, at) => wrap(`${at + 1}. ${title}.`, columns, '     ', '  '));
       print(`\n${paragraphs(lines, columns)}\nSteps:\n${numbered.join('')}\n`);
     },
-  }).finally(unlock);
+  };
 }
 
 /** It takes no lock, so that it also works during another command. */
@@ -93,10 +101,15 @@ export async function showSummary(
 }
 
 /** An indented line, such as a command to copy, is not wrapped. */
-const paragraphs = (lines: readonly string[], columns: number): string =>
+export const paragraphs = (lines: readonly string[], columns: number): string =>
   lines.map((line) => (line.startsWith(' ') ? `${line}\n` : wrap(line, columns, ''))).join('');
 
-export function printResult({ invocation }: TaskCall, result: RunResult<TaskOutcome>, undoneText?: string): number {
+export function printResult(
+  { invocation }: TaskCall,
+  result: RunResult<TaskOutcome>,
+  undoneText?: string,
+  keptText?: string,
+): number {
   const { terminal, json } = invocation;
   if (result.ok) {
     const { lines, data, ...outcome } = result.value;
@@ -108,7 +121,8 @@ export function printResult({ invocation }: TaskCall, result: RunResult<TaskOutc
       wrap(describeWithAdvice(result.problem), terminal.columns, ''),
     );
   const exitCode = fail(invocation, { code, fields: { ...fields, rollback } });
-  const text = (rollback === 'complete' ? undoneText : undefined) ?? rollbackTexts[rollback];
+  const text =
+    (rollback === 'complete' ? undoneText : rollback === 'kept' ? keptText : undefined) ?? rollbackTexts[rollback];
   if (!json) terminal.error(wrap(text, terminal.columns, ''));
   return exitCode;
 }

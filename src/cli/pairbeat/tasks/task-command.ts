@@ -22,6 +22,7 @@ export interface TaskCommand<Flags = unknown> {
   /** The words after `pairbeat`. */
   readonly name: string;
   readonly summary: string;
+  readonly worksInBothModes?: true;
   readonly examples: readonly string[];
   /** Adds the command's own arguments and options. */
   declare(command: Command): void;
@@ -41,7 +42,7 @@ export const withTaskOptions = (command: Command): Command =>
   );
 
 export function declareTask(command: Command, session: Session, task: TaskCommand): void {
-  task.declare(command.description(`${task.summary} (crm mode only)`));
+  task.declare(command.description(task.worksInBothModes ? task.summary : `${task.summary} (crm mode only)`));
   withTaskOptions(command).addHelpText('after', examplesText(task.examples));
   command.action(async () => {
     const flags = command.opts<TaskFlags>();

@@ -1,9 +1,7 @@
 /** A record holds a plan and the number of a step, so the plans of 1.2.0 must keep their steps in this order. */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { removeAll } from '../../../../src/admin/procedures/dissolve/remove-all.ts';
-import { features } from '../../../../src/admin/procedures/features.ts';
 import { replaceTask } from '../../../../src/admin/procedures/replace/task.ts';
 import type { RecordedTask } from '../../../../src/admin/procedures/runner/task.ts';
 import { expectGolden } from '../../../support/golden.ts';
@@ -54,19 +52,4 @@ it('dissolves a pair with every feature', async () => {
   const removal = { resources, dependents: [], addressUsers: [], effects: [] };
   const plan = { folder: '/kept', pair: { removal, hasWitness: true, hasFencing: true } };
   expectGolden(golden('remove-all'), await outlineOf(removeAll, plan));
-});
-
-it("lists each feature's part of a backup in the manual", () => {
-  const page = join(import.meta.dirname, '../../../../docs/operate/backup-and-restore.md');
-  const rows = Object.values(features).map(
-    ({ backup: { title, files, omits } }) =>
-      `| ${title} | ${files.map((name) => `\`${name}\``).join(', ') || 'None'} | ${omits} |\n`,
-  );
-  const table = /(\| Not in the backup \|\n\|---\|---\|---\|\n)(\|.*\n)*/;
-  const text = readFileSync(page, 'utf8');
-  expect(text).toMatch(table);
-  expectGolden(
-    page,
-    text.replace(table, (_, head) => head + rows.join('')),
-  );
 });

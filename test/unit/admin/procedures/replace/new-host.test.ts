@@ -52,6 +52,16 @@ it('names every missing unit, file and device at once', async () => {
   expect(changes).toEqual([]);
 });
 
+it('does not miss the unit of a Compose project, which it writes itself', async () => {
+  const root = temporaryDirectory();
+  const run: RunProgram = async (argv) => success(`Id=${argv.at(-1)}\nLoadState=not-found\n`);
+  const projects = [{ name: 'wiki', file: '/srv/wiki/compose.yaml' }];
+  const steps = newHostSteps(hostWith([]).context, run, root);
+  expect(await steps.survey({ ...needs, units: ['compose-wiki.service'], projects })).toMatchObject({
+    value: { missing: ['the unit docker.service'] },
+  });
+});
+
 it("keeps a clone's daemon from starting, and sets its identity and records aside, also when repeated", async () => {
   const { context, steps, changes } = hostWith([
     'ha.d/ha.cf',

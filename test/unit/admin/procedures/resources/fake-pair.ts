@@ -37,7 +37,7 @@ function must<Value>(result: Result<Value, unknown>): Value {
   return result.value;
 }
 
-async function inShell(cib: string, words: string[], input = ''): Promise<{ cib: Cib; out: string }> {
+export async function inShell(cib: string, words: string[], input = ''): Promise<{ cib: Cib; out: string }> {
   const shell = new ShellFixture();
   try {
     writeFileSync(shell.cib, cib);

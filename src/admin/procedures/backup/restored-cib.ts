@@ -1,0 +1,61 @@
+/** Makes the CIB with which a restored pair begins. Nothing in it starts on data that the new hosts lack. It is pure. */
+import { isDeepStrictEqual } from 'node:util';
+import { traitsOf } from '../../../core/agent-kit/traits.ts';
+import { type Result, success } from '../../../core/base/result.ts';
+import { setAttribute, setProperty } from '../../../core/cib/edit.ts';
+import { allPrimitives } from '../../../core/cib/lookup.ts';
+import type { Cib, ResourceDefinition } from '../../../core/cib/model.ts';
+import { printCib } from '../../../core/cib/xml.ts';
+import { setMetaOnResources } from '../../resource-options.ts';
+import { parentsOf } from '../../resources.ts';
+import { type LostData, partsOf } from '../features.ts';
+import { valueIn } from '../postgresql/configured.ts';
+import { withoutResources } from '../resources/delete.ts';
+import { prerequisitesOf } from '../resources/plan-removal.ts';
+
+export interface RestoredCib {
+  readonly cib: Cib;
+  readonly lost: readonly LostData[];
+  /** The resources that were running, and that now wait for data. */
+  readonly stopped: readonly string[];
+  /** The XML of the constraints that name a lost resource, if the commands that add it do not create all of them. */
+  readonly constraints: string | undefined;
+}
+
+export const isAddress = ({ type = '' }: { readonly type?: string | undefined }): boolean =>
+  /^IP(v6)?addr2?$/.test(type);
+
+function constraintsText(saved: Cib, restored: Cib, lost: readonly LostData[]): string | undefined {
+  const constraints = saved.configuration.constraints.filter(
+    (one) => !restored.configuration.constraints.some((kept) => isDeepStrictEqual(one, kept)),
+  );
+  if (constraints.every(({ id }) => /-(address-with-primary|(pro|de)mote-then-address)$/.test(id))) return undefined;
+  const text = printCib({ ...saved, configuration: { ...saved.configuration, constraints } });
+  const section = `${/<constraints>.*<\/constraints>/s.exec(text)?.[0]}\n`;
+  // A database that was converted from another agent had its own name for the clone.
+  return lost.reduce((xml, { ids, clone }) => xml.replaceAll(`"${clone}"`, `"${ids[0]}-clone"`), section);
+}
+
+export function restoredCib(saved: Cib): Result<RestoredCib> {
+  const primitives = allPrimitives(saved.configuration.resources);
+  const addresses = primitives.filter(isAddress).map(({ id }) => id);
+  const lost = partsOf('restore').flatMap((part) => part(saved, addresses));
+  const removed = lost.flatMap(({ ids }) => ids);
+  const data = [...removed, ...primitives.flatMap((one) => (traitsOf(one).replication ? one.id : []))];
+  // The commands that add the data again need the addresses running.
+  const waiting = primitives.filter(
+    ({ id }) =>
+      ![...removed, ...addresses].includes(id) && [id, ...prerequisitesOf(saved, id)].some((one) => data.includes(one)),
+  );
+  const isStopped = (one: ResourceDefinition): boolean =>
+    one.kind !== 'bundle' && valueIn(one.meta, 'target-role')?.toLowerCase() === 'stopped';
+  const stopped = waiting.filter((one) => ![one, ...parentsOf(saved, one.id)].some(isStopped)).map(({ id }) => id);
+  // Standby and maintenance were for work on the old hosts, and a promotion score describes an old copy.
+  const outdated = ['standby', 'maintenance', ...data.flatMap((id) => [`master-${id}`, `${id}-data-status`])];
+  const cleared = saved.configuration.nodes.reduce(
+    (cib, { id }) => outdated.reduce((one, name) => setAttribute(one, id, 'attributes', name, undefined), cib),
+    setProperty(withoutResources(saved, removed), 'maintenance-mode', undefined),
+  );
+  const cib = setMetaOnResources(cleared, stopped, 'target-role', 'Stopped');
+  return cib.ok ? success({ cib: cib.value, lost, stopped, constraints: constraintsText(saved, cleared, lost) }) : cib;
+}
