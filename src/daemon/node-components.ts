@@ -282,8 +282,7 @@ export class NodeComponents {
       guardianIdentity: (identity) => parts.host.setGuardianCredentials(guardianCredentialsOf(identity, parts)),
       // Crm mode: requests for a plan go to the scheduler's process.
       ask: (question) => parts.crm?.ask(question),
-      storeMessage: (message) => channel.receive(message),
-      historyMessage: (message) => channel.receive(message),
+      peerMessage: (message) => channel.receive(message),
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
       clusterEventAtOnce: (event) => this.#hostCache.onClusterEvent(event),
       clusterEvent: (event) => this.#hooks.onClusterEvent(event),

@@ -26,10 +26,11 @@ export const unitGuardMessages = {
   'unit-guard-failed': {
     what: 'The drop-ins of the managed systemd units could not be updated: {reason}.',
     meaning: 'systemd may start a managed unit outside the cluster, or refuse a unit that is no longer managed.',
-    advice: 'Check that /etc and /var/lib are writable, and that systemctl answers. The daemon tries again by itself.',
+    advice:
+      'Check that /etc and /var/lib are writable, and that systemctl answers. The daemon tries again by itself, but a failed command must be repeated.',
   },
   'unit-guard-unconfirmed': {
-    what: '{node} has not confirmed the new setting of the unit guard.',
+    what: '{node} has not confirmed the new setting of the unit guard, so the former one stays.',
     advice: 'Run "pairbeat status" on {node} to see the cause, and then repeat the command.',
   },
   'unit-guard-no-systemd': {

@@ -45,10 +45,8 @@ export interface DriverPorts {
   readonly unfence?: (effect: Extract<NodeEffect, { type: 'unfence' }>) => void;
   /** Crm mode: requests a plan from the planner. */
   readonly ask?: (question: CrmQuestion) => void;
-  /** Crm mode: delivers a message from the peer's configuration store to the local one. */
-  readonly storeMessage?: (message: Message) => void;
-  /** Delivers a message from the peer's event history to the local one. */
-  readonly historyMessage?: (message: Message) => void;
+  /** Delivers a message that bypasses the node machine. */
+  readonly peerMessage?: (message: Message) => void;
   /** Called after each keepalive, which shows that the daemon is working. */
   readonly keepaliveSent?: () => void;
   /**

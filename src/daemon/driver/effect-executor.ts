@@ -67,9 +67,8 @@ export class EffectExecutor {
         return ports.attributeChanged?.(effect);
       // Crm mode: a message from the peer that replicates the CIB.
       case 'storeMessage':
-        return ports.storeMessage?.(effect.message);
       case 'historyMessage':
-        return ports.historyMessage?.(effect.message);
+        return ports.peerMessage?.(effect.message);
       case 'ping':
         return ports.ping.send(effect.targets);
       // These two recur several times a second, so they are not recorded.

@@ -143,9 +143,7 @@ export class PairSetting<Value extends Numbered> {
   }
 }
 
-export interface Switch extends Numbered {
-  readonly isOn: boolean;
-}
+export type Switch = Numbered & { readonly isOn: boolean };
 
 /** `on` is the greater word, so it wins after opposite commands without contact. */
 export const formatSwitch = ({ serial, isOn }: Switch): string => `${serial} ${isOn ? 'on' : 'off'}`;

@@ -242,8 +242,7 @@ export class Service {
         ),
       clusterEvent: ignored,
       ask: (question) => crm?.ask(question),
-      storeMessage: (message) => channel.receive(message),
-      historyMessage: (message) => channel.receive(message),
+      peerMessage: (message) => channel.receive(message),
       exit: () => after(1, () => this.end()),
       ...(history === undefined ? {} : historyPorts(history, engine, afterStep)),
     });

@@ -1,3 +1,4 @@
+import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { rehearsalSteps } from '../../../../src/admin/procedures/rehearsal/host-steps.ts';
@@ -104,6 +105,14 @@ describe('the automatic rehearsal', () => {
     expect(await asks(5, { directories, fromPeer: peerSays('current', { serial: 0, isOn: false }) })).toBe(false);
     expect(await asks(5, { directories })).toBe(true);
     expect(readRehearsal(stateDir, 'setting').isOn).toBe(true);
+  });
+
+  it("follows its peer's setting only when it has stored it", async () => {
+    const stateDir = `${folder}/state`;
+    const directories = { haDir: folder, stateDir, runDir: folder };
+    await expect(asks(5, { directories })).rejects.toThrow('ENOENT');
+    mkdirSync(stateDir);
+    expect(await asks(5, { directories })).toBe(true);
   });
 });
 
