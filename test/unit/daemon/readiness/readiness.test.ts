@@ -205,7 +205,7 @@ const quoting: ReadinessFinding = { ...masked, text: 'It fails: marker.', output
 it('encrypts the report for a peer of this release', async () => {
   two.found = [quoting];
   await check();
-  expect(one.readiness.nodes[1]?.findings).toEqual([quoting]);
+  expect(one.readiness.nodes[1]?.findings).toEqual([{ ...quoting, code: 'test' }]);
   expect(two.readable).not.toMatch(/marker|It fails/);
 });
 
@@ -228,7 +228,7 @@ it('masks and shortens an output, and appends it to a text that does not quote i
   await check();
   const output = `*** ${'x'.repeat(493)}...`;
   expect(one.readiness.nodes[1]?.findings).toEqual([
-    { ...masked, text: `It fails: ${output}`, output, summary: 'It fails' },
+    { ...masked, code: 'test', text: `It fails: ${output}`, output, summary: 'It fails' },
   ]);
 });
 
