@@ -29,7 +29,11 @@ export function FilesPanel({ nodes }: { readonly nodes: readonly NodeReadiness[]
     <Panel id="files" title="Files and data">
       <Details>
         <dl class="settings">
-          <Entry name="Copied files" items={paths} none="None. “pairbeat add files PATH” keeps a path equal." />
+          <Entry
+            name="Copied files"
+            items={paths}
+            none="None reported. “pairbeat add files PATH” keeps a path equal."
+          />
           {versions.length > 0 && <Entry name="Previous versions, by UTC time" items={versions} />}
           <Entry name="Data folders that stay behind in a failover" items={folders} none="None found." />
         </dl>
@@ -58,8 +62,8 @@ export function SettingsPanel({ status }: { readonly status: StatusReport }): JS
     <Panel id="settings" title="Settings">
       <Details>
         <dl class="settings">
-          <Entry name="Requests that monitor the services" items={sent} none="None. See “pairbeat request”." />
-          <Entry name="Recipients of alerts" items={alertRecipients} none="None. See “pairbeat add alert”." />
+          <Entry name="Requests that monitor the services" items={sent} none="None reported. See “pairbeat request”." />
+          <Entry name="Recipients of alerts" items={alertRecipients} none="None reported. See “pairbeat add alert”." />
           {unitGuard && <Entry name="Unit guard" items={guarded} none="Off. See “pairbeat guard-units”." />}
           <Entry name="Failover from a sick host" items={failover} none="Off. See “pairbeat health-failover”." />
         </dl>

@@ -92,9 +92,12 @@ const protectionTones = { PROTECTED: 'good', UNPROTECTED: 'warning', 'CANNOT FAI
 function Facts({ status, nowMs }: { readonly status: StatusReport; readonly nowMs: number }): JSX.Element {
   const { protection, quorum, lastFailover, lastDrill } = status;
   const rehearsal = rehearsalViewOf(status);
+  const isListed = modelOf(status).verdict.reasons.some(({ text }) => text === protection.reason);
   return (
     <>
-      {protection.state === 'UNPROTECTED' && <Reason text={protection.reason} advice={protection.advice} />}
+      {protection.state === 'UNPROTECTED' && !isListed && (
+        <Reason text={protection.reason} advice={protection.advice} />
+      )}
       <ul class="facts">
         <li title={protection.reason}>
           <State tone={protectionTones[protection.state]} text={protection.state} />
