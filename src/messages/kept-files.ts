@@ -96,22 +96,43 @@ export const keptFileMessages = {
     advice: 'Delete it, and repeat "pairbeat add files".',
   },
   'kept-files-conflict': {
-    what: 'Both hosts have changed {path}, so it is not copied.',
+    what: 'Both hosts have changed {path} in ways that cannot be combined, so it is not copied.',
     advice: 'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE".',
   },
   'kept-files-doubt': {
     what: '{path} is not copied, because on {node} {doubt}.',
     advice:
-      'Run "pairbeat files keep {peer}" to repair {node}, or "pairbeat files keep {node}" if its files are right.',
+      'Run "pairbeat files keep {peer} {path}" to repair {node}, or "pairbeat files keep {node} {path}" if its files are right.',
     values: {
       doubt: {
         emptied: 'most of its files are gone or empty, as after a wipe or without its mount',
         restored: 'it has changes with old times or was refilled, as after a restore from a backup',
-        truncated: 'a file has been empty since before the last boot, as after a power cut',
+        truncated: 'a file is empty or cut off, as after a full disk or a power cut',
+        full: 'it was changed while a disk was full or nearly full, so a write may have failed',
+        sick: 'it was changed while that host was sick, so a write may have failed',
         unrecorded: 'the record of the last copy is missing, as after a reinstallation',
         outdated: 'it was changed although that host had missed a copy, as after a restore from a snapshot',
       },
     },
+  },
+  'kept-files-untried': {
+    what: '{path} is not copied, because it was changed on {node} during a "pairbeat patch" that has not completed.',
+    advice:
+      'Repeat the patch, or choose with "pairbeat files keep NODE {path}". The host that runs the services has the files that are known to work.',
+  },
+  'kept-files-paused': {
+    what: 'No files are copied while a command that changes both hosts is running or unfinished on {host}.',
+    advice: 'Wait for its end. If it was interrupted, run "pairbeat resume" there.',
+  },
+  'kept-files-taken-back': {
+    what: 'The changes[ that {sender} has made in {paths}] are not copied, because {unit} failed with them on {node}: {cause}.',
+    meaning: '{node} has gone back to its previous files.',
+    advice:
+      'Correct them[ on {sender}], or discard them with "pairbeat files keep {node}[ {paths}]".[ If they are right, "pairbeat files keep {sender} {paths}" tries again, and "pairbeat request" shows what the service must answer.]',
+  },
+  'kept-files-deletes-new': {
+    what: 'This deletes files that only {node} has: {files}.',
+    advice: 'If you need them afterwards, run "pairbeat files revert".',
   },
   'kept-files-waiting': { what: '{path} is not copied until {other} is, because they were added together.' },
   'kept-files-plan-outdated': {
@@ -128,12 +149,13 @@ export const keptFileMessages = {
   },
   'kept-files-test-failed': {
     what: 'The changes in {paths} are not copied, because "{test}" fails on {node}: {error}.',
-    advice: 'Correct them, or discard them with "pairbeat files keep {receiver} {paths}".',
+    advice: 'Correct them on {node}, or discard them with "pairbeat files keep {receiver} {paths}".',
   },
   'kept-files-rejected': {
-    what: '{node} has gone back to its previous files, because "{test}" fails there with the changes[ in {paths}]: {error}.',
+    what: 'The changes[ that {sender} has made in {paths}] are not copied, because "{test}" fails with them on {node}: {error}.',
+    meaning: '{node} has gone back to its previous files.',
     advice:
-      'If a file is missing there, run "pairbeat add files" with both its folder and the folders that you want to copy. For paths that are already added, "pairbeat files sync" tries again.',
+      '[Change them on {sender} so that they suit both hosts, or discard them with "pairbeat files keep {node} {paths}". ]If {node} only lacks a file that they name, provide it there, and run "pairbeat files sync" or repeat your command.',
   },
   'kept-files-not-replaced': {
     what: '{node} has gone back to its previous files, because {path} was changed meanwhile, or holds a file that is never copied.',

@@ -50,4 +50,9 @@ export const patchMessages = {
     meaning: '[{reason} ]"pairbeat timeline" and the journal of {node} show the cause.',
     advice: 'Repair {node} or reinstall the earlier packages there, and repeat "pairbeat patch".',
   },
+  'patch-not-moved-back': {
+    what: 'The services could not be brought back to {node}, so they may be down.',
+    meaning: '{reason}',
+    advice: 'Remove the cause. "pairbeat resume" then moves them back.',
+  },
 } satisfies MessageTable;

@@ -210,6 +210,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'kept-files-writer-gets-root': 'unsafe',
   'kept-files-conflict': 'unsafe',
   'kept-files-doubt': 'unsafe',
+  'kept-files-untried': 'unsafe',
   'kept-files-busy': 'try-again',
   'kept-files-changing': 'try-again',
   'kept-files-plan-outdated': 'try-again',

@@ -3,9 +3,14 @@
  * new ID. A host may send only if it has the latest agreement, and if all its changes since then look like edits.
  */
 import { byName, type Change, changesBetween, type DatedEntry, filesIn, identityOf, parentOf } from './entries.ts';
+import { isCutOff, isWiped } from './losses.ts';
+
+/** The conditions of a host in which no change counts as an edit, the most serious first. */
+export const marks = ['full', 'sick', 'patched'] as const;
+export type Mark = (typeof marks)[number];
 
 /** The reasons why a change may be no edit. */
-export type Doubt = 'emptied' | 'restored' | 'truncated';
+export type Doubt = 'emptied' | 'restored' | 'truncated' | Mark;
 
 export interface Lineage {
   readonly id: string;
@@ -42,21 +47,25 @@ export type Direction =
 const earlierMax = 200;
 
 export const isDoubt = (drift: Drift | undefined): drift is Doubt =>
-  drift === 'emptied' || drift === 'restored' || drift === 'truncated';
+  drift !== undefined && drift !== 'none' && drift !== 'touched' && drift !== 'edited';
 
-export function driftOf(agreed: Agreement, present: readonly DatedEntry[], bootMs: number): Drift {
+export function driftOf(agreed: Agreement, present: readonly DatedEntry[], bootMs: number, mark?: Mark): Drift {
   const [former, now] = [byName(agreed.entries), byName(present)];
   const changes = changesBetween(agreed.entries, present);
   // An edit sets the modification time to the present, and a restore sets it to that of the backup.
   const isWritten = (name: string): boolean => now.get(name)!.mtimeMs > former.get(name)!.ctimeMs;
   if (changes.length === 0) return present.some(({ name }) => isWritten(name)) ? 'touched' : 'none';
-  if (agreed.doubt !== undefined) return agreed.doubt;
+  // A complete patch ends its own doubt, so that one must not hide another.
+  if (agreed.doubt !== undefined && agreed.doubt !== 'patched') return agreed.doubt;
+  if (mark !== undefined && mark !== 'patched') return mark;
+  if (isWiped(agreed.entries, present)) return 'emptied';
+  // After a power cut, a file whose content had not reached the disk is empty.
+  const isUnwritten = ({ before, after }: Change<DatedEntry>): boolean =>
+    after?.type === 'file' && after.size === 0 && before?.size !== 0 && after.mtimeMs < bootMs;
+  if (changes.some((change) => isCutOff(change) || isUnwritten(change))) return 'truncated';
+  if ((mark ?? agreed.doubt) === 'patched') return 'patched';
   const files = filesIn(agreed.entries);
   const gone = files.filter(({ name }) => (now.get(name)?.type ?? 'folder') === 'folder');
-  const blank = files.filter(
-    ({ name, size }) => size > 0 && now.get(name)?.type === 'file' && now.get(name)?.size === 0,
-  );
-  if (present.length === 0 || 2 * (gone.length + blank.length) > files.length) return 'emptied';
   // A folder that was emptied and refilled from a backup has a new time, and lacks the files that came later.
   const same = files.filter((file) => identityOf(file) === identityOf(now.get(file.name)));
   const isRefilled = same.length > 0 && same.every(({ name, ctimeMs }) => now.get(name)!.birthtimeMs > ctimeMs);
@@ -69,11 +78,7 @@ export function driftOf(agreed: Agreement, present: readonly DatedEntry[], bootM
     const hasSameContent = before.type === after.type && before.content === after.content;
     return hasSameContent ? after.mtimeMs < before.mtimeMs : !isWritten(name);
   };
-  if (changes.some(isRestored)) return 'restored';
-  // After a power cut, a file whose content had not reached the disk is empty.
-  const isTruncated = ({ before, after }: Change<DatedEntry>): boolean =>
-    after?.type === 'file' && after.size === 0 && before?.size !== 0 && after.mtimeMs < bootMs;
-  return changes.some(isTruncated) ? 'truncated' : 'edited';
+  return changes.some(isRestored) ? 'restored' : 'edited';
 }
 
 /** A proposal counts as an agreement once the peer has recorded it. */

@@ -13,7 +13,7 @@ export interface Folders {
   readonly runDir: string;
 }
 
-/** The paths of one `pairbeat add files`. If one of them cannot be copied, none is. */
+/** The paths of one `pairbeat add files`. Its single files, such as a key and its certificate, are copied together. */
 export interface PathSet {
   readonly paths: readonly string[];
   /** The program and the arguments of the administrator's test, or nothing. */
@@ -31,8 +31,27 @@ export interface Version {
   readonly paths: readonly string[];
 }
 
+export interface Failure {
+  readonly unit: string;
+  readonly cause: string;
+}
+
+/** This host has taken back a copy of the peer's files, which had this digest. */
+export type Refusal = Failure & { readonly digest: string };
+
 /** The keys are paths. */
-export type Agreements = Readonly<Record<string, (Agreement & { readonly stamp: string }) | undefined>>;
+export type Agreements = Readonly<
+  Record<string, (Agreement & { readonly stamp: string; readonly refused?: Refusal }) | undefined>
+>;
+
+/** A copy whose effect on the services is not known yet. */
+export interface Trial {
+  readonly version: string;
+  /** `sends` is the digest of the peer's files, if the copy has merged them with this host's. */
+  readonly paths: readonly { readonly path: string; readonly digest: string; readonly sends?: string | undefined }[];
+  /** The keys of the resources that worked before. */
+  readonly services: readonly string[];
+}
 
 export interface KeptState {
   readonly agreed: Agreements;
@@ -41,6 +60,7 @@ export interface KeptState {
   readonly versions: readonly Version[];
   /** The units that still have to be reloaded. */
   readonly unloaded: readonly string[];
+  readonly trial?: Trial | undefined;
 }
 
 /** The copy has ended if the state lists its version. Otherwise it has to be undone. */
@@ -50,6 +70,7 @@ export interface Journal {
 }
 
 export interface Trouble {
+  /** The nodes that report it as a finding. */
   readonly nodes: readonly string[];
   readonly text: string;
   /** The text without a program's output, because every user can read the status. */
@@ -58,6 +79,8 @@ export interface Trouble {
   readonly output?: string;
   /** It is set if a copy was undone: the digests of its files, and the uptime of the deciding host in seconds. */
   readonly rejected?: { readonly digests: string; readonly at: number } | undefined;
+  /** The paths whose changes have failed a test. */
+  readonly failed?: readonly string[];
 }
 
 export const settingsFile = ({ haDir }: Folders): string => join(haDir, 'files.json');

@@ -3,10 +3,12 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { uptime } from 'node:os';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { isWithin } from '../../core/kept-files/entries.ts';
+import { readMarks } from '../../io/kept-files/marks.ts';
 import * as records from '../../io/kept-files/records.ts';
 import { digestOf, stampOf } from '../../io/kept-files/walk.ts';
 import type { ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, CheckResult, Host } from '../check.ts';
+import { markCondition } from './sender-condition.ts';
 
 interface ForPeer {
   readonly paths: readonly string[];
@@ -57,7 +59,9 @@ export const filesCheck: Check = {
 
 function checkPaths(context: CheckContext, paths: readonly string[]): CheckResult {
   const { self, peer, directories, fromPeer, isRequested } = context;
-  const { agreed, unloaded } = records.readState(directories);
+  const { agreed, unloaded, trial } = records.readState(directories);
+  // The next copy ends a mark whose cause is over.
+  const isMarked = markCondition(directories, paths) === undefined && readMarks(directories).length > 0;
   const troubles = records.readTroubles(directories);
   const journal = statSync(records.journalFile(directories), { throwIfNoEntry: false });
   const stamps = paths.map((path) => stampOf(path).stamp);
@@ -69,7 +73,8 @@ function checkPaths(context: CheckContext, paths: readonly string[]): CheckResul
     isSettled:
       paths.every((path, at) => agreed[path]?.stamp === stamps[at]) &&
       troubles.length + unloaded.length === 0 &&
-      journal === undefined,
+      (journal ?? trial) === undefined &&
+      !isMarked,
   };
   const parsed = parseForPeer(fromPeer ?? '');
   const theirs = parsed.ok ? parsed.value : undefined;

@@ -37,7 +37,7 @@ const direct: Readonly<Record<string, string>> = {
     postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/own-files postgresql/rejoin/storage
     postgresql/rejoin/rewind-directory postgresql/rejoin/tablespaces
     postgresql/server/root-directories postgresql/server/user-files
-    io/files/timer-stamps io/kept-files/write-tree admin/procedures/files/start-order
+    io/files/timer-stamps io/kept-files/marks io/kept-files/write-tree admin/procedures/files/start-order
     postgresql/rejoin/failover-slots admin/procedures/runner/resume-unit`,
   'describes processes of this boot, mostly in /run': `
     io/files/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record

@@ -6,11 +6,12 @@ import * as records from '../../../io/kept-files/records.ts';
 import { digestOf, Obstacle } from '../../../io/kept-files/walk.ts';
 import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
-import { type Inspection, inspect, inspectWhenQuiet, problemOf } from './inspect.ts';
+import { type Inspection, inspect, inspectWhenQuiet, problemOf, type QuietRequest } from './inspect.ts';
 import { type Delivery, install, requireAdded, requireAllowed } from './install.ts';
 import { namedReaders, readersOf, refusalOfCheck, reload, runTests, surveyServices } from './services.ts';
 import { updateBootUnit } from './start-order.ts';
 import { changeState, readVersion, withAgreed, withWholeFiles } from './store.ts';
+import { takeBack, watchServices, workingServices } from './trial.ts';
 import { requireTrustedWriters } from './writers.ts';
 
 export interface Uses {
@@ -22,7 +23,7 @@ export interface Uses {
 
 export interface HostSteps {
   readonly inspect: NodeStep<{ readonly candidates?: readonly string[] }, Inspection>;
-  readonly inspectWhenQuiet: NodeStep<{ readonly quietMs: number }, Inspection>;
+  readonly inspectWhenQuiet: NodeStep<QuietRequest, Inspection>;
   /** Checks a set that root is about to add. */
   readonly findUses: NodeStep<records.PathSet, Uses>;
   readonly configure: NodeStep<{ readonly sets: readonly records.PathSet[] }>;
@@ -35,6 +36,7 @@ export interface HostSteps {
   }>;
   readonly propose: NodeStep<{ readonly agreed: records.Agreements }>;
   readonly agree: NodeStep<{ readonly agreed: records.Agreements }>;
+  /** Also takes the last copy back if a service fails with it. */
   readonly reload: NodeStep;
   readonly report: NodeStep<{ readonly troubles: readonly records.Trouble[] }>;
   readonly readVersion: NodeStep<records.Version, Tree[]>;
@@ -72,10 +74,11 @@ function configure(context: NodeContext, sets: readonly records.PathSet[]): void
   const kept = former.filter((path) => paths.includes(path));
   const only = (all: records.Agreements): records.Agreements =>
     Object.fromEntries(kept.map((path) => [path, all[path]]));
-  changeState(context, ({ agreed, proposed, unloaded }) => ({
+  changeState(context, ({ agreed, proposed, unloaded, trial }) => ({
     agreed: only(agreed),
     proposed: only(proposed),
     unloaded: kept.length < former.length ? [] : unloaded,
+    trial: kept.length < former.length ? undefined : trial,
   }));
   if (paths.length === 0) removeDurably(records.settingsFile(context));
   else replaceDurably(records.settingsFile(context), `${JSON.stringify({ sets }, undefined, 2)}\n`, 0o600);
@@ -97,7 +100,7 @@ async function offer(context: NodeContext, agreed: records.Agreements, wanted: r
   try {
     propose(context, agreed);
   } catch {
-    // A host whose disk is full still sends its files. It reports that trouble when it records the agreement.
+    // A command can choose the files of a host whose disk is full. That host reports that trouble when it records the agreement.
   }
   return wanted.map((digest) => contents.get(digest)!.toString('base64'));
 }
@@ -120,7 +123,7 @@ async function revert(context: NodeContext, version: records.Version, as: string
 }
 
 /** A reload must not hold the lock, because systemd orders it after the program that waits for that lock. */
-async function reloadAll(context: NodeContext): Promise<void> {
+async function reloadAll(context: NodeContext): Promise<unknown[]> {
   const errors: unknown[] = [];
   for (const unit of records.readState(context).unloaded) {
     const forget = (): void =>
@@ -130,6 +133,19 @@ async function reloadAll(context: NodeContext): Promise<void> {
       (error) => errors.push(error),
     );
   }
+  return errors;
+}
+
+async function reloadAndWatch(context: NodeContext): Promise<void> {
+  const errors = await reloadAll(context);
+  const { trial } = records.readState(context);
+  const failure = trial && (await watchServices(context, trial));
+  if (trial !== undefined && failure !== undefined) {
+    await withWholeFiles(context, () => takeBack(context, trial, failure));
+    await reloadAll(context);
+    throw new Obstacle('kept-files-taken-back', { ...failure });
+  }
+  if (trial !== undefined) await withWholeFiles(context, () => changeState(context, () => ({ trial: undefined })));
   if (errors.length > 0) throw errors[0];
 }
 
@@ -151,17 +167,18 @@ export const hostSteps: StepTable<HostSteps> = {
       step((input: Input) => withWholeFiles(context, () => work(input)));
     return {
       inspect: step(({ candidates }) => inspect(context, candidates)),
-      inspectWhenQuiet: step(({ quietMs }) => inspectWhenQuiet(context, quietMs)),
+      inspectWhenQuiet: step((request) => inspectWhenQuiet(context, request)),
       findUses: step((set) => findUses(context, set)),
       configure: locked(({ sets }) => configure(context, sets)),
       offer: locked(({ agreed, wanted }) => offer(context, agreed, wanted)),
-      install: locked(({ version, deliveries, files }) => {
-        const contents = files.map((text) => Buffer.from(text, 'base64'));
-        return install(context, version, deliveries, new Map(contents.map((bytes) => [digestOf(bytes), bytes])));
+      install: locked(async ({ version, deliveries, files }) => {
+        const decoded = files.map((text) => Buffer.from(text, 'base64'));
+        const contents = new Map(decoded.map((bytes) => [digestOf(bytes), bytes]));
+        return install(context, version, deliveries, contents, { services: await workingServices(context) });
       }),
       agree: locked(({ agreed }) => changeState(context, (state) => withAgreed(state, agreed))),
       propose: locked(({ agreed }) => propose(context, agreed)),
-      reload: step(() => reloadAll(context)),
+      reload: step(() => reloadAndWatch(context)),
       report: step(({ troubles }) => {
         makeDirectoryDurably(records.volatileFolder(context), 0o700);
         replaceDurably(records.troubleFile(context), JSON.stringify(troubles), 0o600);

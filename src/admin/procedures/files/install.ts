@@ -11,7 +11,15 @@ import {
 import { refusalOf } from '../../../core/kept-files/refusals.ts';
 import { replaceDurably } from '../../../durable/files.ts';
 import { type Contents, readTree } from '../../../io/kept-files/read-tree.ts';
-import { type Journal, journalFile, type PathSet, pathsOf, readSets } from '../../../io/kept-files/records.ts';
+import {
+  type Journal,
+  journalFile,
+  type PathSet,
+  pathsOf,
+  type Refusal,
+  readSets,
+  readState,
+} from '../../../io/kept-files/records.ts';
 import { Obstacle, shownName } from '../../../io/kept-files/walk.ts';
 import { TreeWriter } from '../../../io/kept-files/write-tree.ts';
 import type { NodeContext } from '../runner/node-steps.ts';
@@ -27,6 +35,17 @@ export interface Delivery {
   readonly replaces: string;
   /** Without it, the new files count as an edit on this host. */
   readonly lineage?: Lineage;
+  /** The digest of the sender's files, if `entries` also has changes of this host. */
+  readonly sends?: string;
+  /** It is set if the delivery takes a copy back. */
+  readonly refused?: Refusal;
+}
+
+interface InstallOptions {
+  /** The keys of the resources that must still work after the reload. */
+  readonly services?: readonly string[];
+  /** Files that have just served need no test, which a failing service could prevent. */
+  readonly isUntested?: boolean;
 }
 
 export function requireAllowed(path: string, { haDir, stateDir, runDir }: NodeContext): void {
@@ -50,6 +69,7 @@ export async function install(
   version: string,
   deliveries: readonly Delivery[],
   contents: Contents,
+  { services = [], isUntested = false }: InstallOptions = {},
 ): Promise<void> {
   const paths = deliveries.map(({ path }) => path);
   const sets = requireAdded(context, paths);
@@ -69,19 +89,24 @@ export async function install(
       writer.makeParents(parents);
       writer.apply(journal.paths[at]!.changes, known[at]);
     }
-    const agreed = deliveries.flatMap(({ path, entries: wanted, lineage }) => {
-      const { entries, stamp } = readTree(path);
+    const { agreed: former } = readState(context);
+    const installed = deliveries.map(({ path, entries: wanted, lineage, sends, refused }) => {
+      const { entries, stamp, digest } = readTree(path);
       const [left] = changesBetween(wanted, entries);
       if (left !== undefined) throw new Obstacle('kept-files-not-replaced', { path: shownName(path, left.name) });
-      return lineage === undefined ? [] : [[path, { ...lineage, entries, stamp }]];
+      const agreement = lineage === undefined ? refused && former[path] : { ...lineage, entries, stamp };
+      return { path, digest, sends, agreement: agreement && { ...agreement, ...(refused && { refused }) } };
     });
+    const agreed = installed.flatMap(({ path, agreement }) => (agreement === undefined ? [] : [[path, agreement]]));
+    const tried = installed.map(({ path, digest, sends }) => ({ path, digest, sends }));
     const readers = await readersOf(host, paths);
-    await runTests(context, host, readers, sets, 'kept-files-rejected');
+    if (!isUntested) await runTests(context, host, readers, sets, 'kept-files-rejected');
     // This write ends the copy.
     store.changeState(context, (state) => ({
       ...store.withAgreed(state, Object.fromEntries(agreed)),
       versions: store.withVersion(state, { name: version, paths }),
       unloaded: [...new Set([...state.unloaded, ...units, ...readers.map(({ unit }) => unit.name)])],
+      trial: services.length === 0 ? undefined : { version, paths: tried, services },
     }));
   } finally {
     store.endCopy(context);

@@ -1,9 +1,12 @@
-/** The steps with which `pairbeat replace` and `pairbeat remove --all` take care of the kept paths. */
+/** The steps with which `pairbeat replace`, `pairbeat patch` and `pairbeat remove --all` take care of the kept paths. */
 import { success } from '../../../core/base/result.ts';
-import { parseSettings, pathsOf } from '../../../io/kept-files/records.ts';
+import { merge } from '../../../core/kept-files/merge.ts';
+import { orElse } from '../../../io/health/kernel-files.ts';
+import { parseSettings, pathsOf, readSets } from '../../../io/kept-files/records.ts';
+import { attemptOn } from '../runner/node-steps.ts';
 import type { TaskContext, TaskStep } from '../runner/task.ts';
 import { filesOn } from './parcels.ts';
-import { askBoth, choiceOf, copyFrom, sidesOf } from './survey.ts';
+import { askBoth, type Choice, choiceOf, copyFrom, sidesOf } from './survey.ts';
 import { syncNow } from './sync.ts';
 
 const setsNote = 'kept paths';
@@ -32,6 +35,33 @@ export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep
     return problems;
   },
 });
+
+/** Returns the choices that end the doubt of a complete patch. The files of `tried` have served, so they win. */
+async function choicesAfterPatch({ pair }: TaskContext, tried: string): Promise<Choice[]> {
+  const both = await askBoth(pair, (steps) => steps.inspect({}));
+  if (!both.ok) return [];
+  return pathsOf(both.value[0].sets).flatMap((path) => {
+    const sides = sidesOf(both.value, path);
+    if (!sides.ok) return [];
+    const copy = copyFrom(path, sides.value, tried);
+    const drifts = sides.value.map(({ since, refused }) => (refused === undefined && since?.drift) || '');
+    const isPatched = drifts.includes('patched') && drifts.every((one) => /^(none|touched|edited|patched)$/.test(one));
+    const choice = choiceOf(copy);
+    return isPatched && choice.ok && merge(copy.from, copy.to, 'changes') ? { ...choice.value, merges: 'changes' } : [];
+  });
+}
+
+/** Copies the pending edits before a patch, or its changes after `tried` has served with them. Trouble is a warning. */
+export async function copyForPatch(context: TaskContext, tried?: string): Promise<void> {
+  const { pair, warn } = context;
+  if (orElse([], () => readSets(pair.directories)).length === 0) return;
+  const problems = await attemptOn(pair.nodes[0], async () =>
+    syncNow(pair, tried === undefined ? [] : await choicesAfterPatch(context, tried), []),
+  );
+  // A repeated patch is the remedy for the changes of a failed one.
+  for (const problem of problems.ok ? problems.value : [problems.problem])
+    if (tried !== undefined || problem.code !== 'kept-files-untried') warn(problem);
+}
 
 /** The files and their previous versions stay. */
 export const dissolveStep = ({ pair }: TaskContext): TaskStep => ({

@@ -8,8 +8,8 @@ import type { Task } from '../runner/task.ts';
 import type { Inspection } from './inspect.ts';
 import { filesOn } from './parcels.ts';
 import { copyPaths } from './steps.ts';
+import { revertedSuffix, versionName } from './store.ts';
 import { askBoth, type Choice, changeLines, copyFrom, sidesOf } from './survey.ts';
-import { revertedSuffix, versionName } from './sync.ts';
 
 export interface KeptVersion extends Version {
   readonly node: string;

@@ -13,6 +13,12 @@ type Folders = Pick<records.Folders, 'stateDir'>;
 
 const lockWaitMs = 120_000;
 
+/** A revert keeps the files that it replaces, but a second revert must not return to them. */
+export const revertedSuffix = '-reverted';
+
+export const versionName = (isRevert: boolean): string =>
+  new Date().toISOString().replace(/[-:Z]/g, '').replace('T', '-') + (isRevert ? revertedSuffix : '');
+
 export async function withLock<Value>(folder: string, use: () => Promise<Value> | Value): Promise<Value> {
   makeDirectoryDurably(folder, 0o700);
   const lock = await lockDirectory(folder, lockWaitMs);

@@ -4,6 +4,9 @@ import { escapeLine } from '../../../core/base/control-characters.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { directionOf } from '../../../core/kept-files/direction.ts';
 import { type Change, changesBetween, type Entry, filesIn, parentOf } from '../../../core/kept-files/entries.ts';
+import { isInGit } from '../../../core/kept-files/losses.ts';
+import { type MergeRule, merge } from '../../../core/kept-files/merge.ts';
+import { digestOfEntries } from '../../../io/kept-files/read-tree.ts';
 import { pathsOf } from '../../../io/kept-files/records.ts';
 import { shownName } from '../../../io/kept-files/walk.ts';
 import type { Both, RunningPair } from '../runner/running-pair.ts';
@@ -18,6 +21,8 @@ export interface Choice {
   readonly sends: string;
   readonly replaces: string;
   readonly isRevert?: boolean;
+  /** The changes of the other host that stay. */
+  readonly merges?: MergeRule;
 }
 
 export interface Copy {
@@ -25,6 +30,8 @@ export interface Copy {
   readonly path: string;
   readonly from: Readable;
   readonly to: Readable;
+  /** The files with the changes of both hosts. `to` gets them first, and a second copy brings them to `from`. */
+  readonly merged?: readonly Entry[];
 }
 
 export type PathState =
@@ -64,24 +71,63 @@ export const choiceOf = ({ path, from, to }: Copy): Result<Choice> =>
     ? failure('kept-files-source-empty', { path, node: from.node, peer: to.node })
     : success({ path, from: from.node, sends: from.digest, replaces: to.digest });
 
+function mergedCopy(copy: Copy, rule: MergeRule): Copy | undefined {
+  const { from, to } = copy;
+  const merged = merge(from, to, rule);
+  if (merged === undefined) return undefined;
+  const digest = digestOfEntries(merged);
+  if (digest === to.digest) return { ...copy, from: to, to: from };
+  return digest === from.digest ? copy : { ...copy, merged };
+}
+
+/** Git's index comes from the host with more changes, because the other may only have refreshed its own. */
+function disjointCopy(path: string, [here, there]: Both<Readable>): Copy | undefined {
+  const drift = here.since?.drift ?? '';
+  // The same commit may delete or empty files on both hosts.
+  const isSameCommit =
+    ['emptied', 'truncated'].includes(drift) &&
+    changesBetween(here.entries, there.entries).every(({ name }) => isInGit(name));
+  if (drift !== there.since?.drift || !(drift === 'edited' || isSameCommit)) return undefined;
+  const first = (here.edits?.changed.length ?? 0) < (there.edits?.changed.length ?? 0) ? there : here;
+  return mergedCopy(copyFrom(path, [here, there], first.node), 'disjoint');
+}
+
 function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefined): PathState {
   const found = sidesOf(both, path);
   if (!found.ok) return { kind: 'held', path, problem: found.problem };
   const sides = found.value;
+  const held = (code: string, fields: Problem['fields'] = {}): PathState => ({
+    kind: 'held',
+    path,
+    sides,
+    problem: { code, fields: { path, ...fields } },
+  });
   const direction = directionOf(...sides);
   if (direction.kind === 'equal') return { kind: 'equal', path, sides };
   if (choice !== undefined) {
     const copy = copyFrom(path, sides, choice.from);
-    if (copy.from.digest === choice.sends && copy.to.digest === choice.replaces) return copy;
-    return { kind: 'held', path, sides, problem: { code: 'kept-files-plan-outdated', fields: { path } } };
+    if (copy.from.digest !== choice.sends || copy.to.digest !== choice.replaces)
+      return held('kept-files-plan-outdated');
+    return (choice.merges && mergedCopy(copy, choice.merges)) ?? copy;
+  }
+  for (const { from, to } of sides.map(({ node }) => copyFrom(path, sides, node))) {
+    if (to.refused?.digest !== from.digest) continue;
+    const { unit, cause } = to.refused;
+    return held('kept-files-taken-back', { unit, cause, paths: path, node: to.node, sender: from.node });
   }
   if (direction.kind === 'copy') return copyFrom(path, sides, direction.from);
-  if (direction.kind === 'conflict')
-    return { kind: 'held', path, sides, problem: { code: 'kept-files-conflict', fields: { path } } };
+  const merged = disjointCopy(path, sides);
+  if (merged !== undefined) return merged;
+  if (direction.kind === 'conflict') return held('kept-files-conflict');
   const { node, doubt } = direction;
-  const fields = { path, node, doubt, peer: copyFrom(path, sides, node).to.node };
-  return { kind: 'held', path, sides, problem: { code: 'kept-files-doubt', fields } };
+  if (doubt === 'patched') return held('kept-files-untried', { node });
+  return held('kept-files-doubt', { node, doubt, peer: copyFrom(path, sides, node).to.node });
 }
+
+export const isSingleFile = ({ entries }: Readable): boolean => entries[0]?.type === 'file';
+
+const holdsFiles = (state: PathState): boolean =>
+  state.kind === 'held' && (state.sides?.some(isSingleFile) ?? state.problem.code === 'kept-files-changing');
 
 const sidesIn = ([{ node }]: Both<Inspection>, { from, to }: Copy): Both<Readable> =>
   from.node === node ? [from, to] : [to, from];
@@ -98,8 +144,8 @@ export function statesOf(both: Both<Inspection>, choices: readonly Choice[] = []
   return states.map((state) => {
     const { path } = state;
     const together = pathsOf(sets.filter(({ paths }) => paths.includes(path)));
-    const other = states.find((one) => one.kind === 'held' && together.includes(one.path))?.path;
-    return state.kind === 'copy' && other !== undefined
+    const other = states.find((one) => holdsFiles(one) && together.includes(one.path))?.path;
+    return state.kind === 'copy' && isSingleFile(state.from) && other !== undefined
       ? {
           kind: 'held',
           path,
@@ -132,7 +178,12 @@ export function changeLines(
   return changes.length > changesShown ? [...lines, `  and ${changes.length - changesShown} more`] : lines;
 }
 
-export const copyLines = ({ path, from, to }: Copy): string[] => [
+const linesOf = (path: string, from: Readable, to: Readable, entries: readonly Entry[]): string[] => [
   `${to.node} gets ${path} from ${from.node}:`,
-  ...changeLines(path, to.entries, from.entries),
+  ...changeLines(path, to.entries, entries),
+];
+
+export const copyLines = ({ path, from, to, merged }: Copy): string[] => [
+  ...linesOf(path, from, to, merged ?? from.entries),
+  ...(merged === undefined ? [] : linesOf(path, to, from, merged)),
 ];

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { type Lineage, nextLineage } from '../../../core/kept-files/direction.ts';
+import type { Entry } from '../../../core/kept-files/entries.ts';
+import { digestOfEntries } from '../../../io/kept-files/read-tree.ts';
 import {
   type Agreements,
   deciderOf,
@@ -16,14 +18,15 @@ import {
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { checkReadiness } from '../../readiness.ts';
+import { activitySteps } from '../runner/activity.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
-import { type RunningPair, runningPair } from '../runner/running-pair.ts';
+import { onBoth, type RunningPair, runningPair } from '../runner/running-pair.ts';
 import { checkOnline } from '../runner/wait.ts';
 import type { Readable } from './inspect.ts';
 import { filesOn } from './parcels.ts';
-import { withLock } from './store.ts';
-import { askBoth, type Choice, type Copy, statesOf } from './survey.ts';
+import { versionName, withLock } from './store.ts';
+import { askBoth, type Choice, type Copy, isSingleFile, type PathState, statesOf } from './survey.ts';
 
 export interface SyncRequest {
   readonly choices: readonly Choice[];
@@ -31,6 +34,8 @@ export interface SyncRequest {
   readonly quietMs: number;
   /** A command also repeats a copy that was undone a moment ago. */
   readonly isCommand: boolean;
+  /** The caller is no procedure, and so must wait for one that is running or unfinished. */
+  readonly isAutomatic?: boolean;
 }
 
 /** A problem, and the paths that it has kept from being equal or in use. */
@@ -47,11 +52,8 @@ const retryAfterUndoSeconds = 300;
 /** These end by themselves, or follow from another problem. The readiness check reports one that lasts. */
 const unreported = /^(procedure-node-unavailable|kept-files-(busy|changing|waiting|not-added|plan-outdated))$/;
 
-/** A revert keeps the files that it replaces, but a second revert must not return to them. */
-export const revertedSuffix = '-reverted';
+const failedTest = /^kept-files-(test-failed|rejected)$/;
 
-export const versionName = (isRevert: boolean): string =>
-  new Date().toISOString().replace(/[-:Z]/g, '').replace('T', '-') + (isRevert ? revertedSuffix : '');
 const newId = (): string => randomBytes(9).toString('base64url');
 
 const digestsOf = (copies: readonly Copy[]): string => copies.map(({ from, to }) => from.digest + to.digest).join();
@@ -64,19 +66,34 @@ const agreementsOf = (
   ),
 });
 
-export const troubleOf = ({ problem: { code, fields }, rejected }: Setback, nodes: Trouble['nodes']): Trouble => ({
-  nodes: fields['node'] === undefined ? nodes : [String(fields['node'])],
+/** The finding belongs to the host that has the faulty files. */
+export const troubleOf = (
+  { paths, problem: { code, fields }, rejected }: Setback,
+  nodes: Trouble['nodes'],
+): Trouble => ({
+  nodes: fields['node'] === undefined ? nodes : [String(fields['sender'] ?? fields['node'])],
   text: describeWithAdvice({ code, fields }),
   finding: describeWithAdvice({ code, fields: { ...fields, error: '"pairbeat files" shows its output' } }),
   output: fields['isPrivate'] ? '' : String(fields['error'] ?? ''),
   rejected,
+  ...(failedTest.test(code) && { failed: paths }),
 });
+
+/** Each folder is a group, and so are the single files of a set. */
+const groupsOf = (copies: readonly Copy[], sets: readonly PathSet[]): Copy[][] =>
+  sets.flatMap(({ paths }) => {
+    const own = copies.filter(({ path }) => paths.includes(path));
+    const files = own.filter(({ from }) => isSingleFile(from));
+    return [files, ...own.flatMap((one) => (files.includes(one) ? [] : [[one]]))].filter((group) => group.length > 0);
+  });
 
 class Sync {
   readonly #pair: RunningPair;
   readonly #request: SyncRequest;
   readonly #setbacks: Setback[] = [];
   readonly #standing: Trouble[] = [];
+  /** The copies that bring merged files to the host that has only its own changes. */
+  readonly #returns: Choice[] = [];
 
   constructor(pair: RunningPair, request: SyncRequest) {
     this.#pair = pair;
@@ -85,13 +102,20 @@ class Sync {
 
   async run(): Promise<Result<Setback[]>> {
     const pair = this.#pair;
-    const { quietMs, choices } = this.#request;
-    const both = await askBoth(pair, (steps) => steps.inspectWhenQuiet({ quietMs }));
+    const { quietMs, choices, isAutomatic } = this.#request;
+    const both = await askBoth(pair, (steps) => steps.inspectWhenQuiet({ quietMs, isAutomatic }));
     if (!both.ok) {
       await this.#report([{ paths: [], problem: both.problem }]);
       return both;
     }
     const states = statesOf(both.value, choices);
+    // A procedure that begins after this question cannot have changed the files that were read.
+    const activities = isAutomatic ? await onBoth(pair, activitySteps, (host) => host.read({})) : success([]);
+    if (!activities.ok) return activities;
+    const busy = activities.value.findIndex(({ isRunning, task }) => isRunning || task !== undefined);
+    if (busy >= 0) return success(await this.#pause(pair.nodes[busy]!, states));
+    for (const { node, marks } of both.value)
+      if (marks?.includes('patched')) await filesOn(pair, node).inspectWhenQuiet({ quietMs: 0, endsPatch: true });
     for (const state of states)
       if (state.kind === 'held') this.#setbacks.push({ paths: [state.path], problem: state.problem });
     const equal = states.flatMap((state) => (state.kind === 'equal' ? [state] : []));
@@ -109,13 +133,28 @@ class Sync {
           () => there.agree(theirs!),
         ),
       );
-    for (const { node, unloaded } of both.value) {
+    for (const { node, unloaded, trial } of both.value) {
       const copies = states.flatMap((state) => (state.kind === 'copy' && state.to.node === node ? [state] : []));
       const isCopied = copies.length > 0 && (await this.#copyAll(copies, both.value[0].sets));
-      if (isCopied || unloaded.length > 0) this.#note([], await filesOn(pair, node).reload({}));
+      if (isCopied || (unloaded.length === 0 && trial === undefined)) continue;
+      this.#note([], await filesOn(pair, node).reload({}));
     }
     await this.#report(this.#setbacks);
     return success(this.#setbacks);
+  }
+
+  get returns(): readonly Choice[] {
+    return this.#returns;
+  }
+
+  /** The wait is no finding, and the findings from before the procedure stay. */
+  async #pause(node: string, states: readonly PathState[]): Promise<Setback[]> {
+    const paths = states.flatMap(({ kind, path }) => (kind === 'equal' ? [] : path));
+    const setback = { paths, problem: { code: 'kept-files-paused', fields: { host: node } } };
+    const earlier = readTroubles(this.#pair.directories).filter(({ nodes }) => nodes.length > 0);
+    this.#standing.push(...earlier, troubleOf(setback, []));
+    await this.#report([]);
+    return paths.length === 0 ? [] : [setback];
   }
 
   #note(paths: readonly string[], result: Result<unknown>, rejected?: Setback['rejected']): void {
@@ -130,18 +169,16 @@ class Sync {
     );
   }
 
-  /** Copies all sets together, because one may need another. If that fails, each set gets an attempt of its own. */
+  /** Copies all paths together, because one may need another. If that fails, each group gets an attempt of its own. */
   async #copyAll(copies: readonly Copy[], sets: readonly PathSet[]): Promise<boolean> {
-    const bySet = sets
-      .map(({ paths }) => copies.filter(({ path }) => paths.includes(path)))
-      .filter((own) => own.length > 0);
-    if (bySet.length > 1 && !bySet.some((own) => this.#rejectionOf(own))) {
+    const groups = groupsOf(copies, sets);
+    if (groups.length > 1 && !groups.some((own) => this.#rejectionOf(own))) {
       if (await this.#copy(copies)) return true;
       if (unreported.test(this.#setbacks.at(-1)!.problem.code)) return false;
       this.#setbacks.pop();
     }
     let isCopied = false;
-    for (const own of bySet) {
+    for (const own of groups) {
       const rejection = this.#rejectionOf(own);
       if (rejection !== undefined) this.#standing.push(rejection);
       else if (await this.#copy(own)) isCopied = true;
@@ -149,41 +186,65 @@ class Sync {
     return isCopied;
   }
 
-  /** All copies have the same direction, and arrive together. A failure adds one setback. */
+  /** All copies have the same direction, and arrive together. Returns false, with one setback, if they have not arrived. */
   async #copy(copies: readonly Copy[]): Promise<boolean> {
     const [sender, receiver] = [copies[0]!.from.node, copies[0]!.to.node];
     const paths = copies.map(({ path }) => path);
-    const explained = (result: Result<unknown>): Result<unknown> =>
-      result.ok ? result : failure(result.problem.code, { ...result.problem.fields, paths: paths.join(' '), receiver });
-    const filesOf = (side: 'from' | 'to'): Set<string> =>
-      new Set(
-        copies.flatMap((copy) => copy[side].entries.flatMap(({ type, content }) => (type === 'file' ? content : []))),
-      );
-    const present = filesOf('to');
-    const agreements = copies.map(({ path, from, to }) => ({
-      path,
-      side: from,
-      to,
-      lineage: nextLineage(newId(), [from, to]),
+    const explained = (result: Result<unknown>, fields: Problem['fields'] = { receiver }): Result<unknown> =>
+      result.ok
+        ? result
+        : failure(result.problem.code, { ...result.problem.fields, paths: paths.join(' '), ...fields });
+    const filesOf = (entries: readonly Entry[]): Set<string> =>
+      new Set(entries.flatMap(({ type, content }) => (type === 'file' ? content : [])));
+    const agreements = copies.map((copy) => ({
+      ...copy,
+      side: copy.from,
+      lineage: nextLineage(newId(), [copy.from, copy.to]),
     }));
-    const wanted = [...filesOf('from')].filter((digest) => !present.has(digest));
+    // A fault in the receiver's own changes must not be blamed on the sender.
+    const kept = agreements.filter(
+      ({ path, merged }) => merged && !this.#request.choices.some((one) => one.path === path),
+    );
+    if (kept.length > 0) {
+      const own = agreementsOf(
+        kept.map(({ path, to, lineage }) => ({ path, side: to, lineage: { ...lineage, id: newId() } })),
+      );
+      const tested = await filesOn(this.#pair, receiver).offer({ ...own, wanted: [] });
+      this.#note(paths, explained(tested, { receiver: sender }));
+      if (!tested.ok) return false;
+    }
+    const present = filesOf(copies.flatMap(({ to }) => to.entries));
+    const needed = filesOf(copies.flatMap(({ from, merged }) => merged ?? from.entries));
+    const wanted = [...needed].filter((digest) => !present.has(digest));
     const files = await filesOn(this.#pair, sender).offer({ ...agreementsOf(agreements), wanted });
     this.#note(paths, explained(files));
     if (!files.ok) return false;
-    const deliveries = agreements.map(({ path, side: { entries, parents }, to, lineage }) => ({
+    const deliveries = agreements.map(({ path, from, to, merged, lineage }) => ({
       path,
-      entries,
-      parents,
+      entries: merged ?? from.entries,
+      parents: from.parents,
       replaces: to.digest,
-      lineage,
+      ...(merged === undefined ? { lineage } : { sends: from.digest }),
     }));
     const version = versionName(this.#request.choices.some(({ isRevert }) => isRevert));
     const installed = await filesOn(this.#pair, receiver).install({ version, deliveries, files: files.value });
     const wasUndone =
       !installed.ok && /^kept-files-(rejected|not-replaced|writer-gets-root)$/.test(installed.problem.code);
-    this.#note(paths, explained(installed), wasUndone ? { digests: digestsOf(copies), at: uptime() } : undefined);
-    if (installed.ok) this.#note([], await filesOn(this.#pair, sender).agree(agreementsOf(agreements)));
-    return installed.ok;
+    const isRejected = !installed.ok && installed.problem.code === 'kept-files-rejected';
+    const rejected = wasUndone ? { digests: digestsOf(copies), at: uptime() } : undefined;
+    this.#note(paths, explained(installed, isRejected ? { sender } : { receiver }), rejected);
+    if (!installed.ok) return false;
+    const whole = agreements.filter(({ merged }) => merged === undefined);
+    this.#note([], await filesOn(this.#pair, sender).agree(agreementsOf(whole)));
+    const reloaded = await filesOn(this.#pair, receiver).reload({});
+    if (!reloaded.ok && reloaded.problem.code === 'kept-files-taken-back') {
+      this.#note(paths, explained(reloaded, { sender }));
+      return true;
+    }
+    this.#note([], reloaded);
+    for (const { path, from, merged } of copies)
+      if (merged) this.#returns.push({ path, from: receiver, sends: digestOfEntries(merged), replaces: from.digest });
+    return true;
   }
 
   /** Both hosts get all trouble, so that the readiness checks of both run again. */
@@ -196,7 +257,14 @@ class Sync {
 }
 
 export const syncHere = (pair: RunningPair, request: SyncRequest): Promise<Result<Setback[]>> =>
-  withLock(join(volatileFolder(pair.directories), 'sync'), () => new Sync(pair, request).run());
+  withLock(join(volatileFolder(pair.directories), 'sync'), async () => {
+    const sync = new Sync(pair, request);
+    const first = await sync.run();
+    if (!first.ok || sync.returns.length === 0) return first;
+    const returned = (path: string): boolean => sync.returns.some((one) => one.path === path);
+    const choices = [...sync.returns, ...request.choices.filter(({ path }) => !returned(path))];
+    return new Sync(pair, { ...request, choices, quietMs: Math.min(request.quietMs, commandQuietMs) }).run();
+  });
 
 async function withPair<Value>(
   context: NodeContext,
@@ -218,19 +286,19 @@ export const syncSteps: StepTable<{
     background: () =>
       withPair<unknown>(context, async (pair) =>
         deciderOf(pair.nodes) === context.node && (await checkOnline(pair)).ok
-          ? syncHere(pair, { choices: [], quietMs: backgroundQuietMs, isCommand: false })
+          ? syncHere(pair, { choices: [], quietMs: backgroundQuietMs, isCommand: false, isAutomatic: true })
           : // A host on its own still undoes an interrupted copy, and records the signs of a restore.
             filesOn(pair, context.node).inspectWhenQuiet({ quietMs: backgroundQuietMs }),
       ),
   }),
 };
 
-/** Without its peer, a host has nothing to copy. */
+/** Without its peer, a host has nothing to copy. While a procedure runs or is unfinished, nothing is copied. */
 export async function syncAll(directories: Directories): Promise<Result<Problem[]>> {
   const status = await ask(directories.runDir, 'status', {});
   if (!status.ok || status.value.resourceManager !== 'crm') return success([]);
   return withPair({ ...directories, node: status.value.node }, async (pair) =>
-    (await checkOnline(pair)).ok ? syncNow(pair, [], []) : success([]),
+    (await checkOnline(pair)).ok ? syncNow(pair, [], [], true) : success([]),
   );
 }
 
@@ -239,9 +307,10 @@ export async function syncNow(
   pair: RunningPair,
   choices: readonly Choice[],
   paths: readonly string[],
+  isAutomatic = false,
 ): Promise<Result<Problem[]>> {
   const decider = deciderOf(pair.nodes);
-  const request = { choices, quietMs: commandQuietMs, isCommand: true };
+  const request = { choices, quietMs: commandQuietMs, isCommand: true, isAutomatic };
   const attempt = (): Promise<Result<Setback[]>> =>
     decider === pair.nodes[0] ? syncHere(pair, request) : pair.on(decider, syncSteps).run(request);
   const isTransient = ({ problem }: Setback): boolean => /^kept-files-(busy|changing)$/.test(problem.code);

@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { makeDirectoryDurably, replaceDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
+import { setMark } from '../../../io/kept-files/marks.ts';
 import { commandDirectories } from '../../../io/process/command-forms.ts';
 import { judgeProgram } from '../../../io/process/program-trust.ts';
 import { daemonUnit, readUnit, runProgram } from '../init/systemd.ts';
@@ -73,6 +74,9 @@ async function readState(id?: string): Promise<Result<CommandState>> {
   return success({ kind: value('SubState') === 'exited' ? 'succeeded' : 'running' });
 }
 
+export const isCommandRunning = (): Promise<boolean> =>
+  readState().then((state) => state.ok && state.value.kind === 'running');
+
 async function removeUnit(): Promise<Result<void>> {
   // Both fail if the unit is gone already.
   for (const verb of ['stop', 'reset-failed']) await runProgram(['systemctl', verb, unit]);
@@ -97,6 +101,7 @@ async function start(
   const program = findProgram(context.node, command);
   if (!program.ok) return program;
   await removeUnit();
+  setMark(context, 'patched');
   const settingsFile = join(context.runDir, 'patch-apt.conf');
   const first = folders.length === 0 ? '' : shadowIschroot(context.runDir);
   const aptPath = first && `DPkg::Path "${first}:/usr/sbin:/usr/bin:/sbin:/bin";\n`;

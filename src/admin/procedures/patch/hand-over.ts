@@ -8,8 +8,9 @@ import { peerOf } from '../../everyday/units.ts';
 import { nodeAsker } from '../../requests.ts';
 import { moveAllTo } from '../rolling/move-all.ts';
 import { awaitReady, movableFrom, readModel } from '../rolling/ready.ts';
+import { inOrder } from '../runner/run-procedure.ts';
 import type { TaskContext } from '../runner/task.ts';
-import { waitFor } from '../runner/wait.ts';
+import { checkOnline, waitFor } from '../runner/wait.ts';
 import type { PatchPlan } from './plan.ts';
 
 const tool = 'pairbeat patch';
@@ -118,20 +119,26 @@ export async function vacate(
   return moveAllTo(context, peer, tool);
 }
 
-/** Returns the services to `node`, unless its peer has become their only host. */
+/** Returns the services to `node`, and fails unless they serve there. */
 export async function moveBack(context: TaskContext, node: string): Promise<Result<unknown>> {
-  const cluster = await readModel(context.pair);
-  if (!cluster.ok || !cluster.value.nodes.some(({ name, online }) => name === node && online)) return cluster;
-  context.progress(`Moving the services back to ${node} ...`);
-  const moved = await waitFor(context, recoveryMsMax, async (): Promise<Result<unknown>> => {
-    const tried = await moveAllTo(context, node, tool);
-    if (tried.ok || tried.problem.code !== 'move-unstable') return tried;
-    // Another attempt would interrupt the clients again, or find the services there and hide the failure.
-    context.warn(tried.problem);
-    return cluster;
-  });
-  if (!moved.ok) context.warn(moved.problem);
-  return success(undefined);
+  const move = async (): Promise<Result<unknown>> => {
+    context.progress(`Moving the services back to ${node} ...`);
+    const last = await waitFor(context, recoveryMsMax, async (): Promise<Result<Result<unknown>>> => {
+      const tried = await moveAllTo(context, node, tool);
+      // Another attempt would interrupt the clients again, or find the services there and hide the failure.
+      return tried.ok || tried.problem.code === 'move-unstable' ? success(tried) : tried;
+    });
+    return last.ok ? last.value : last;
+  };
+  const returned = await inOrder(
+    () => checkOnline(context.pair),
+    move,
+    () => awaitService(context),
+  );
+  if (returned.ok) return returned;
+  const { code, fields } = returned.problem;
+  const reason = code === 'patch-refused' ? String(fields['reason']) : describeLine(returned.problem);
+  return failure('patch-not-moved-back', { node, reason });
 }
 
 /** A fail count expires, but this record stays in the status until the resource has worked on the node. */

@@ -2,6 +2,7 @@
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { plainText } from '../../../messages/plain-text.ts';
+import { copyForPatch } from '../files/lifecycle.ts';
 import { rebootOnce } from '../rolling/boot.ts';
 import { awaitReady, readModel } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -23,13 +24,14 @@ function commandStep(plan: PatchPlan, context: TaskContext, node: string): TaskS
   return {
     title: `Run the command on ${node}`,
     async perform(notes) {
+      if (!hasStarted(notes, plan.order[0])) await copyForPatch(context);
       const ran = await runCommand(context, node, plan, notes, () => vacate(context, node, plan.order));
       if (!ran.ok || plan.packages === undefined || node !== plan.order[0]) return ran;
       const packages = await context.pair.on(node, commandSteps).readPackages({});
       if (packages.ok && packages.value === plan.packages) notes.set('packages', 'unchanged');
       return packages;
     },
-    undo: () => leaveCommand(context, node, plan),
+    undo: (notes) => leaveCommand(context, node, plan, notes),
   };
 }
 
@@ -122,6 +124,7 @@ async function report(
   notes: Notes,
 ): Promise<Summary> {
   if (isNeedless(notes)) {
+    await copyForPatch(context);
     const line = `No package has changed on ${first}, and ${second} has the same packages. So nothing was moved, and the command did not run on ${second}.`;
     return { lines: [line], data: { patched: [] }, isUnchanged: true };
   }
@@ -130,6 +133,7 @@ async function report(
     const now = await readModel(context.pair);
     return now.ok && now.value.verdict.canFailOver ? now : failure('procedure-step-failed');
   });
+  await copyForPatch(context, first);
   const cluster = await readModel(context.pair);
   const reasons = cluster.ok ? cluster.value.verdict.reasons : [];
   return {

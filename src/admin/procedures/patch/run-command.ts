@@ -56,12 +56,17 @@ export async function runCommand(
   return success(undefined);
 }
 
-/** An interrupted package manager leaves a broken host, so the command is left to end by itself. */
-export async function leaveCommand(context: TaskContext, node: string, { id }: Launch): Promise<Result<unknown>> {
+/** An interrupted package manager leaves a broken host, so the command is left to end by itself. The undo ends with it. */
+export async function leaveCommand(
+  context: TaskContext,
+  node: string,
+  { id }: Launch,
+  notes: Notes,
+): Promise<Result<unknown>> {
   const host = context.pair.on(node, commandSteps);
   const followed = await host.follow({ id, offset: 0 });
-  if (followed.ok && followed.value.state.kind === 'running')
-    context.warn({ code: 'patch-still-running', fields: { node } });
-  else if (followed.ok) await host.removeUnit({});
+  if (!followed.ok) return hasStarted(notes, node) && !hasSucceeded(notes, node) ? followed : success(undefined);
+  if (followed.value.state.kind === 'running') return failure('patch-still-running', { node });
+  await host.removeUnit({});
   return success(undefined);
 }
