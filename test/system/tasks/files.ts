@@ -1,7 +1,7 @@
 /**
  * `pairbeat add files` on whole hosts, with nginx under a real client. Arguments select stories.
  *
- *   node --import tsx test/system/tasks/files.ts [certbot] [trouble] [restored] [cut] [large] [interrupted]
+ *   node --import tsx test/system/tasks/files.ts [certbot] [trouble] [request] [git] [restored] [cut] [large] [interrupted]
  */
 import assert from 'node:assert/strict';
 import { exitCode } from '../../support/results.ts';
@@ -171,7 +171,7 @@ const trouble = (site: Site): Story => ({
     const [active, passive] = rolesOf(site);
     passive.write('/srv/extra.conf', '');
     passive.write(siteFile, siteWith('two', 'include /srv/extra.conf;'));
-    await reports(active, /has gone back to its previous files/);
+    await reports(active, /has\s+gone\s+back\s+to\s+its\s+previous\s+files/);
     assert.equal(active.read(siteFile), siteWith('one'));
     assert.equal(await answer(), 'one');
     active.write('/srv/extra.conf', '');
@@ -220,6 +220,69 @@ const trouble = (site: Site): Story => ({
     }
   },
 });
+
+const request = (site: Site): Story => {
+  const denial = '/etc/nginx/conf.d/denial.conf';
+  const versionsOn = (host: Host): Promise<string> => sh(host, 'ls /var/lib/heartbeat/files/previous');
+  return {
+    async 'a change that passes the test but fails the request is taken back without a command'() {
+      await withSite(site, 'one');
+      const [active, passive] = rolesOf(site);
+      await pairbeat(active, 'request', 'add', 'nginx', '--url', `http://${serviceAddress}/`);
+      const pid = await systemctl(active, 'show', '--property=MainPID', 'nginx');
+      passive.write(denial, 'deny all;\n');
+      await reports(active, /nginx.service\s+failed\s+with\s+them/);
+      assert.equal(active.read(denial), '');
+      await isServed();
+      assert.equal(await systemctl(active, 'show', '--property=MainPID', 'nginx'), pid);
+    },
+    async 'it is not sent again until it changes'() {
+      const [active, passive] = rolesOf(site);
+      const versions = await versionsOn(active);
+      assert.notEqual((await active.run(['pairbeat', 'files', 'sync', '--yes'])).code, 0);
+      assert.equal(await versionsOn(active), versions);
+      passive.write(denial, 'deny 192.0.2.1;\n');
+      await passive.run(['pairbeat', 'readiness']);
+      await until('the corrected file arrives', () => active.read(denial) !== '');
+      await isProtected(active);
+    },
+  };
+};
+
+function git(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  const commit = (text: string): Promise<string> =>
+    sh(
+      node1,
+      `cd /mnt/shared/app; echo ${text} >page; git add .; git -c user.name=a -c user.email=a@b commit -qm ${text}`,
+    );
+  const listingOn = (host: Host): Promise<string> => sh(host, 'find /srv/app -type f | sort | xargs sha256sum');
+  async function becomesEqual(): Promise<void> {
+    await node1.run(['pairbeat', 'readiness']);
+    await until('the folders are equal', async () => (await listingOn(node1)) === (await listingOn(node2)));
+    for (const host of site.hosts) assert.equal(await sh(host, 'cd /srv/app; git fsck; git status --porcelain'), '');
+    await isProtected(node1);
+  }
+  return {
+    async 'the same pull on both hosts is no conflict'() {
+      await sh(node1, 'git init -q /mnt/shared/app');
+      await commit('one');
+      await sh(node1, 'git clone -q file:///mnt/shared/app /srv/app');
+      await pairbeat(node1, 'add', 'files', '/srv/app', '--yes');
+      await commit('two');
+      await site.both((host) => sh(host, 'git -C /srv/app pull -q'));
+      await becomesEqual();
+      assert.equal(node2.read('/srv/app/page'), 'two\n');
+    },
+    async 'different new files on each host reach both'() {
+      await site.both((host) =>
+        sh(host, `cd /srv/app; echo '*.local' >>.git/info/exclude; echo 1 >${host.name}.local`),
+      );
+      await becomesEqual();
+      assert.equal(node1.read('/srv/app/node2.local') + node2.read('/srv/app/node1.local'), '1\n1\n');
+    },
+  };
+}
 
 const restored = (site: Site): Story => ({
   async 'a folder from a backup overwrites nothing'() {
@@ -348,6 +411,8 @@ function interrupted(site: Site): Story {
 const stories: Readonly<Record<string, (site: Site) => Story>> = {
   certbot,
   trouble,
+  request,
+  git,
   restored,
   cut,
   large,
@@ -355,17 +420,21 @@ const stories: Readonly<Record<string, (site: Site) => Story>> = {
 };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(stories);
 
-await enterHosts(import.meta.url, { packages: [...basePackages, 'certbot', 'pebble', 'openssl'] }, async (site) => {
-  const setUp = async (): Promise<undefined> => {
-    await initPair(site);
-    await addStrip(site);
-    await site.syncSetUp();
-  };
-  if (!(await reportRun('a pair with nginx is set up', setUp))) return exitCode();
-  for (const name of chosen) {
-    if (await reportStory(name, stories[name]!(site))) continue;
-    await printState(site);
-    for (const host of site.hosts) console.log(await host.run(['pairbeat', 'files']));
-  }
-  return exitCode();
-});
+await enterHosts(
+  import.meta.url,
+  { packages: [...basePackages, 'certbot', 'pebble', 'openssl', 'git'] },
+  async (site) => {
+    const setUp = async (): Promise<undefined> => {
+      await initPair(site);
+      await addStrip(site);
+      await site.syncSetUp();
+    };
+    if (!(await reportRun('a pair with nginx is set up', setUp))) return exitCode();
+    for (const name of chosen) {
+      if (await reportStory(name, stories[name]!(site))) continue;
+      await printState(site);
+      for (const host of site.hosts) console.log(await host.run(['pairbeat', 'files']));
+    }
+    return exitCode();
+  },
+);

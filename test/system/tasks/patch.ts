@@ -15,6 +15,7 @@ import { activeHost, isServed, printState, serviceAddress } from './pair.ts';
 import { type Flaw, installShop, publishShop } from './shop-package.ts';
 
 const upgrade = ['--', 'sh', '-c', 'apt update && apt upgrade'];
+const adding = ['--', 'sh', '-c', 'apt update && apt upgrade && uname -n >/etc/shop.d/added'];
 const quickly = ['patch', '--yes', '--watch', '0'];
 
 const installedOn = async (host: Host): Promise<number> =>
@@ -114,6 +115,45 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
       'it continues after the reboot of the passive host, on which it was typed': () => reboots(passive()),
       'and after that of the active host': () => reboots(activeHost(site)),
     },
+    'late-failure': {
+      'a service that fails only after the reboot and the move returns, and its host gets no file of the patch':
+        async () => {
+          const [active, patched, good] = [activeHost(site), passive(), await served()];
+          const boots = await site.both(bootOf);
+          active.write('/etc/shop.d/own', 'own');
+          await active.must(['pairbeat', 'add', 'files', '/etc/shop.d', '--yes']);
+          await publish('errs');
+          const { stdout } = await patch(active, 'patch', '--yes', '--json', '--no-rehearsal', '--reboot', ...adding);
+          const { code, fields } = JSON.parse(stdout).problem;
+          assert.deepEqual([code, fields.rollback], ['patch-service-failed', 'complete']);
+          await database.serves(active);
+          await database.judge(active);
+          assert.deepEqual(
+            [activeHost(site).name, await installedOn(active), await served()],
+            [active.name, good, good],
+          );
+          assert.deepEqual(
+            [boots.includes(await bootOf(active)), boots.includes(await bootOf(patched))],
+            [true, false],
+          );
+          await active.run(['pairbeat', 'readiness']);
+          await until('the status names the held folder', async () =>
+            /shop\.d\s+is\s+not\s+copied/.test(await statusOn(active)),
+          );
+          assert.deepEqual(
+            [active.read('/etc/shop.d/added'), patched.read('/etc/shop.d/added')],
+            ['', `${patched.name}\n`],
+          );
+        },
+      'the next good patch makes the folder equal, and leaves no finding': async () => {
+        const first = passive();
+        await publish();
+        assert.equal((await patch(activeHost(site), ...quickly, ...adding)).code, 0);
+        await bothArePatched();
+        for (const host of site.hosts) assert.equal(host.read('/etc/shop.d/added'), `${first.name}\n`);
+        await until('the status has no finding', async () => /^PROTECTED/.test(await statusOn(first)));
+      },
+    },
     accidents: {
       'it completes a package that a power cut has left half installed': async () => {
         const [host, victim] = [activeHost(site), passive()];
@@ -162,7 +202,7 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
   };
 }
 
-const names = ['good', 'broken', 'reboot', 'accidents', 'ctrl-c', 'power-cut'] as const;
+const names = ['good', 'broken', 'reboot', 'late-failure', 'accidents', 'ctrl-c', 'power-cut'] as const;
 const { args } = new Command('npm test -- task-patch')
   .addArgument(new Argument('[story...]', 'run only these').choices(names))
   .parse();

@@ -177,7 +177,7 @@ describe('the copying in the background', () => {
         'mv site/cert site/cert.pem; chmod 600 site/key',
         'mv site/conf site/conf.1; ln -s conf.1 site/conf',
         'rm site/conf site/key; mkdir site/key; echo 3 >site/conf',
-        ': >site/conf',
+        ': >site/blank',
       ]) {
         shell(node, command);
         const wanted = hosts.read(node);
@@ -198,7 +198,7 @@ describe('the copying in the background', () => {
 
   it('carries files that need many messages, and leaves no mixture if the peer is lost in between', async () => {
     hosts.write('node1', { 'site/key': randomBytes(100_000), 'site/cert': randomBytes(100_000) });
-    hosts.answersLeft = 4;
+    hosts.answersLeft = 5;
     expect(await hosts.sync()).toEqual(['procedure-node-unavailable node2']);
     expect(hosts.read('node2')).toEqual(first);
     hosts.answersLeft = Number.POSITIVE_INFINITY;
@@ -209,7 +209,7 @@ describe('the copying in the background', () => {
     expectBoth(wanted);
   });
 
-  it.each([1, 2, 3, 4])('copies the next edit if the peer was lost after %i messages', async (messages) => {
+  it.each([1, 2, 3, 4, 5])('copies the next edit if the peer was lost after %i messages', async (messages) => {
     for (const command of ['touch site/key', 'echo 2 >site/key']) {
       shell('node2', command);
       hosts.answersLeft = messages;
@@ -444,7 +444,9 @@ describe('the test of a change', () => {
     const { runs } = hosts.read('node2');
     await hosts.sync();
     expect(hosts.read('node2')).toEqual({ ...first, runs });
-    expect(readTroubles(hosts.context('node2'))).toMatchObject([{ nodes: ['node2'] }]);
+    expect(readTroubles(hosts.context('node2'))).toMatchObject([
+      { nodes: ['node1'], text: expect.stringMatching(/Change them on node1.*files keep node2/) },
+    ]);
     shell('node2', 'touch module');
     await hosts.runs.run(syncFiles, { paths: [] });
     expect(hosts.read('node2', 'site')).toEqual(hosts.read('node1', 'site'));

@@ -11,7 +11,7 @@ vi.mock('../../../../../src/admin/procedures/init/systemd.ts', () => ({
 
 it("tells a package's scripts that the mount namespace which hides a volume is no chroot", async () => {
   const runDir = temporaryDirectory();
-  const { start } = commandSteps.on({ node: 'node1', runDir, logDir: runDir } as never);
+  const { start } = commandSteps.on({ node: 'node1', stateDir: '/nowhere', runDir, logDir: runDir } as never);
   const launch = { id: '1', command: ['/usr/bin/true'], isRepeated: false };
   const pathOf = () =>
     commands

@@ -29,6 +29,8 @@ const newWorld = () => ({
   accepted: {},
   replication: 'synchronous',
   offered: 2,
+  /** The code with which a move to node1 fails. */
+  returnFailure: '',
   cloneAgent: 'systemd:some',
   folders: [] as unknown[],
   pausedMs: 0,
@@ -89,6 +91,7 @@ vi.mock('../../../../../src/client/connection.ts', () => ({
 vi.mock('../../../../../src/admin/procedures/rolling/move-all.ts', () => ({
   moveAllTo: async (_: unknown, node: string) => {
     if (world.active === node) return success(undefined);
+    if (node === 'node1' && world.returnFailure) return failure(world.returnFailure, { node });
     world.active = node;
     return happen(`move ${node}`);
   },
@@ -227,6 +230,23 @@ describe('stops before the active host', () => {
   });
 });
 
+it.each([
+  ['is refused', () => (world.returnFailure = 'move-refused')],
+  ['fails', () => (world.returnFailure = 'move-failed')],
+  ['does not last', () => (world.returnFailure = 'move-unstable')],
+  ['finds the other host offline', () => (world.hosts['node1']!.online = false)],
+])('calls the rollback incomplete if the move back %s', async (_, arrange) => {
+  world.after['move node2'] = () => (world.hosts['node2']!.failCount = 1);
+  await runs
+    .run(patchTask, upgrade, { progress: (line) => line.includes('Undoing') && arrange() })
+    .then((result) =>
+      expect(result).toMatchObject({ problem: { code: 'patch-service-failed', rollback: 'incomplete' } }),
+    );
+  expect(runs.warnings).toMatchObject([{ code: 'patch-not-moved-back' }]);
+  expect(runs.record).toMatchObject({ direction: 'undo' });
+  expect(world.asked.at(-1)).toMatchObject({ verb: 'recordDrill' });
+});
+
 describe('with automatic rehearsals', () => {
   const rehearsedWhole = whole.toSpliced(firstHost.length, 0, 'rehearse');
   const text = 'In a rehearsal, web.service fails';
@@ -354,7 +374,9 @@ it('leaves a running command alone after Ctrl-C, and says so', async () => {
   const key = new AbortController();
   world.after['run node2'] = () => (world.hosts['node2']!.unit = 'running');
   world.after['follow'] = () => world.log.length > 0 && key.abort();
-  await runs.run(patchTask, upgrade, { interrupted: key.signal });
+  expect(await runs.run(patchTask, upgrade, { interrupted: key.signal })).toMatchObject({
+    problem: { rollback: 'incomplete' },
+  });
   expect([world.hosts['node2']!.unit, runs.warnings[0]?.code]).toEqual(['running', 'patch-still-running']);
 });
 

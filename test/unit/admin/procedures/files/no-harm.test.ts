@@ -1,0 +1,239 @@
+import * as fs from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { keepFiles, syncFiles } from '../../../../../src/admin/procedures/files/choose.ts';
+import { copyForPatch } from '../../../../../src/admin/procedures/files/lifecycle.ts';
+import { syncNow } from '../../../../../src/admin/procedures/files/sync.ts';
+import { taskRecordsIn } from '../../../../../src/admin/procedures/runner/task-record.ts';
+import { driftOf } from '../../../../../src/core/kept-files/direction.ts';
+import { takeLock } from '../../../../../src/io/files/command-lock.ts';
+import { setMark } from '../../../../../src/io/kept-files/marks.ts';
+import { withPackageTimes } from '../../../../../src/io/kept-files/package-times.ts';
+import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
+import { readTroubles } from '../../../../../src/io/kept-files/records.ts';
+import type { CheckContext } from '../../../../../src/readiness/check.ts';
+import { filesCheck } from '../../../../../src/readiness/host/files-check.ts';
+import { removeTemporaryDirectories } from '../../../../support/temporary-directory.ts';
+import { type Node, TwoHosts } from './two-hosts.ts';
+
+const first = { 'site/key': 'key 1', 'site/cert': 'cert 1', 'site/main': 'main 1' };
+const newWorld = () => ({ isFull: false, isCommandRunning: false, isServing: false, isDown: false, failures: 0 });
+let hosts: TwoHosts;
+let world = newWorld();
+
+vi.mock('node:timers/promises', () => ({
+  setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, Math.min(ms, 30))),
+}));
+// Only the host whose step is running has its files at the common place.
+vi.mock('../../../../../src/readiness/host/file-systems.ts', () => ({
+  spaceTrouble: () => (world.isFull && !fs.existsSync(hosts.path('node2', '')) ? ['is full', ''] : undefined),
+}));
+vi.mock('../../../../../src/admin/procedures/patch/command-unit.ts', () => ({
+  isCommandRunning: async () => world.isCommandRunning,
+}));
+// The service runs on node1, and its request fails while the file `bad` exists there.
+vi.mock('../../../../../src/client/connection.ts', () => ({
+  async ask(_: string, verb: string) {
+    if (!world.isServing) return { ok: false, problem: { code: 'daemon-not-running', fields: {} } };
+    const resources = [{ key: 'web', on: { node1: { state: 'running' } } }];
+    if (verb !== 'askAsClient') return { ok: true, value: { cluster: { resources } } };
+    const isBad = fs.existsSync(join(hosts.site, 'bad'));
+    const isSlow = fs.existsSync(join(hosts.site, 'slow')) && world.failures < 2;
+    world.failures += Number(isBad || isSlow);
+    const failure = isBad || isSlow || world.isDown ? { cause: 'it answers with 403' } : undefined;
+    return { ok: true, value: { health: [{ key: 'web', unit: 'web.service', state: 'active', failure }] } };
+  },
+}));
+
+beforeEach(async () => {
+  [hosts, world] = [new TwoHosts(), newWorld()];
+  hosts.write('node1', first);
+  await hosts.add();
+});
+afterEach(removeTemporaryDirectories);
+
+const keep = (node: Node): Promise<unknown> => hosts.runs.run(keepFiles, { node, paths: [] });
+const expectBoth = (files: object): void => expect([hosts.read('node1'), hosts.read('node2')]).toEqual([files, files]);
+const check = (self: Node): Promise<unknown> =>
+  hosts.as(self, () => filesCheck.run({ self, peer: '', directories: hosts.context(self) } as CheckContext));
+
+function setSickness(stage: string): void {
+  const known = join(hosts.context('node2').runDir, 'known');
+  fs.mkdirSync(join(known, 'reboot/node2'), { recursive: true });
+  fs.writeFileSync(join(known, 'self'), 'node2');
+  fs.writeFileSync(join(known, 'reboot/node2/#host-sickness'), JSON.stringify({ kind: 'memory', cause: '', stage }));
+}
+
+describe.each([
+  ['full', (isSo: boolean) => (world.isFull = isSo)],
+  ['sick', (isSo: boolean) => setSickness(isSo ? 'recovering' : '')],
+])('a host that was %s', (doubt, set) => {
+  it('sends nothing after it has recovered and rebooted, until a command chooses', async () => {
+    set(true);
+    await check('node2');
+    hosts.write('node2', { 'site/key': 'ke' });
+    set(false);
+    fs.rmSync(hosts.context('node2').runDir, { recursive: true });
+    for (const _ of [1, 2]) expect(await hosts.sync()).toEqual([`doubt ${doubt} node2`]);
+    expect(readTroubles(hosts.context('node1'))[0]!.text).toContain(`files keep node1 ${hosts.site}`);
+    await keep('node1');
+    expectBoth(first);
+  });
+
+  it('sends an edit from after its recovery', async () => {
+    set(true);
+    await hosts.sync();
+    set(false);
+    expect(await check('node2')).toMatchObject({ asksForCopy: true });
+    await hosts.sync();
+    hosts.write('node2', { 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual([]);
+    expectBoth({ ...first, 'site/key': 'key 2' });
+  });
+});
+
+it('postpones the edit of a host that may be falling sick', async () => {
+  setSickness('suspect');
+  hosts.write('node2', { 'site/key': 'key 2' });
+  expect(await hosts.sync()).toEqual(['busy node2']);
+  setSickness('');
+  expect(await hosts.sync()).toEqual([]);
+});
+
+describe('a procedure', () => {
+  it.each(['node1', 'node2'] as const)('on %s makes copies wait without a finding, also unfinished', async (node) => {
+    const { runDir, stateDir } = hosts.context(node);
+    hosts.write('node2', { 'site/key': 'key 2' });
+    const unlock = await takeLock(runDir);
+    expect(await hosts.sync().finally(unlock)).toEqual(['paused']);
+    const records = taskRecordsIn(stateDir);
+    records.write({ task: 'patch', nodes: [node, ''], request: {}, plan: {}, begun: 1, direction: 'undo', notes: {} });
+    expect(await syncNow(hosts.pair, [], [], true)).toMatchObject({ value: [{ code: 'kept-files-paused' }] });
+    expect(await check(node)).toMatchObject({ findings: [] });
+    expect(hosts.read('node1')).toEqual(first);
+    records.remove();
+    expect(await hosts.sync()).toEqual([]);
+    expectBoth({ ...first, 'site/key': 'key 2' });
+  });
+
+  it('that has failed leaves its changes held, also those of a command that outlasts it', async () => {
+    setMark(hosts.context('node2'), 'patched');
+    world.isCommandRunning = true;
+    await hosts.sync();
+    hosts.write('node2', { 'site/new': 'untried' });
+    world.isCommandRunning = false;
+    for (const _ of [1, 2]) expect(await hosts.sync()).toEqual(['untried node2']);
+    await keep('node1');
+    expectBoth(first);
+  });
+
+  it('that has patched both hosts leaves them equal, with the files that have served', async () => {
+    for (const node of ['node1', 'node2'] as const) {
+      setMark(hosts.context(node), 'patched');
+      hosts.write(node, { 'site/main': node, [`site/${node}`]: 'new' });
+    }
+    await copyForPatch(hosts.runs.parts(), 'node2');
+    expectBoth({ ...first, 'site/main': 'node2', 'site/node1': 'new', 'site/node2': 'new' });
+    expect([hosts.runs.warnings, readTroubles(hosts.context('node1'))]).toEqual([[], []]);
+    hosts.write('node2', { 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual([]);
+  });
+});
+
+it.each([
+  ['during', 10, 'edited'],
+  ['after', -10, 'restored'],
+])('judges a file with an old time that was replaced %s the installation of its package', (_, seconds, expected) => {
+  const [site, database] = [hosts.path('node1', 'site'), join(hosts.top, 'dpkg')];
+  const { entries } = readTree(site);
+  hosts.write('node1', { 'site/main': 'main 2' });
+  fs.utimesSync(join(site, 'main'), 1000, 1000);
+  fs.mkdirSync(join(database, 'info'), { recursive: true });
+  fs.writeFileSync(join(database, 'info/web.list'), `${site}\n${site}/main\n`);
+  fs.writeFileSync(join(database, 'status'), '');
+  fs.utimesSync(join(database, 'status'), 0, fs.statSync(join(site, 'main')).ctimeMs / 1000 + seconds);
+  const present = withPackageTimes(site, entries, readTree(site).entries, database);
+  expect(driftOf({ id: '', earlier: [], entries }, present, 0)).toBe(expected);
+});
+
+describe('a copy to the serving host', () => {
+  beforeEach(() => {
+    world.isServing = true;
+  });
+
+  it.each([{}, { 'site/own': 'own' }])('is taken back if the request fails, until it changes (%j)', async (own) => {
+    hosts.write('node1', own);
+    hosts.write('node2', { 'site/bad': 'bad', 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual(['taken-back node1']);
+    const { failures } = world;
+    expect(await hosts.sync()).toEqual(['taken-back node1']);
+    expect(await hosts.runs.run(syncFiles, { paths: [] })).toMatchObject({ ok: false });
+    expect([hosts.read('node1'), world.failures]).toEqual([{ ...first, ...own }, failures]);
+    expect(readTroubles(hosts.context('node1'))).toMatchObject([
+      { nodes: ['node2'], finding: expect.stringMatching(/web.service failed.*403.*gone back.*files keep node1/) },
+    ]);
+    fs.rmSync(hosts.path('node2', 'site/bad'));
+    expect(await hosts.sync()).toEqual([]);
+    expectBoth({ ...first, ...own, 'site/key': 'key 2' });
+  });
+
+  it('is discarded by a choice after it was taken back', async () => {
+    hosts.write('node2', { 'site/bad': 'bad' });
+    await hosts.sync();
+    await keep('node1');
+    expectBoth(first);
+  });
+
+  it.each([
+    ['failed before', 'bad', true],
+    ['fails only for a moment', 'slow', false],
+  ])('stays if the request %s', async (_, name, isDown) => {
+    world.isDown = isDown;
+    hosts.write('node2', { [`site/${name}`]: name });
+    expect(await hosts.sync()).toEqual([]);
+    expect(hosts.read('node1')).toHaveProperty([`site/${name}`]);
+  });
+});
+
+describe('changes on both hosts', () => {
+  it('are combined if they concern different files', async () => {
+    hosts.write('node1', { 'site/a/b': '1', 'site/key': '1' });
+    hosts.write('node2', { 'site/a-b': '2', 'site/cert': '2' });
+    expect(await hosts.sync()).toEqual([]);
+    expectBoth({ ...first, 'site/a/b': '1', 'site/key': '1', 'site/a-b': '2', 'site/cert': '2' });
+  });
+
+  it('keep the new files of the host that was not chosen', async () => {
+    for (const node of ['node1', 'node2'] as const) hosts.write(node, { 'site/key': node, [`site/${node}`]: 'new' });
+    await keep('node2');
+    expectBoth({ ...first, 'site/key': 'node2', 'site/node1': 'new', 'site/node2': 'new' });
+  });
+
+  it('name the new files that a choice discards', async () => {
+    hosts.write('node2', { 'site/new': 'new' });
+    await keep('node1');
+    expect(hosts.runs.warnings).toMatchObject([{ fields: { node: 'node2', files: `${hosts.site}/new` } }]);
+  });
+
+  it.each(['node1', 'node2'] as const)('blame %s for its own broken file, which a choice discards', async (node) => {
+    const peer = node === 'node1' ? 'node2' : 'node1';
+    await hosts.add({ check: ['/bin/test', '!', '-e', `${hosts.site}/broken`], checksOnHost: true });
+    hosts.write(node, { 'site/broken': 'broken' });
+    hosts.write(peer, { 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual([`test-failed ${node}`]);
+    await keep(peer);
+    expectBoth({ ...first, 'site/key': 'key 2' });
+  });
+});
+
+it.each([
+  ['too large', () => fs.truncateSync(hosts.path('node1', 'other/a'), 1 << 30)],
+  ['in conflict', () => hosts.write('node2', { 'other/a': '3' })],
+])('copies a folder although another one of the same command is %s', async (_, arrange) => {
+  hosts.write('node1', { 'other/a': '1' });
+  await hosts.add({ paths: [hosts.site, join(hosts.root, 'other')] });
+  hosts.write('node1', { 'other/a': '2', 'site/key': 'key 2' });
+  arrange();
+  expect(await hosts.sync()).toHaveLength(1);
+  expect(hosts.read('node2')['site/key']).toBe('key 2');
+});
