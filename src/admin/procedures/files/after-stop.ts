@@ -18,7 +18,9 @@ export const afterStopSteps: StepTable<{ readonly copy: NodeStep<{ readonly peer
       // The service is down meanwhile, so the usual case loads as little as it can.
       const { syncSteps } = await import('./sync.ts');
       const pair = runningPair(context, [context.node, peer], 'files');
-      return pair.on(deciderOf(pair.nodes), syncSteps).run({ choices: [], quietMs, isCommand: false });
+      return pair
+        .on(deciderOf(pair.nodes), syncSteps)
+        .run({ choices: [], quietMs, isCommand: false, stoppedOn: context.node });
     },
   }),
 };

@@ -23,7 +23,7 @@ import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth, type RunningPair, runningPair } from '../runner/running-pair.ts';
 import { checkOnline } from '../runner/wait.ts';
-import type { Readable } from './inspect.ts';
+import type { Inspection, Readable } from './inspect.ts';
 import { filesOn } from './parcels.ts';
 import { versionName, withLock } from './store.ts';
 import { askBoth, type Choice, type Copy, isSingleFile, type PathState, statesOf } from './survey.ts';
@@ -34,8 +34,10 @@ export interface SyncRequest {
   readonly quietMs: number;
   /** A command also repeats a copy that was undone a moment ago. */
   readonly isCommand: boolean;
-  /** The caller is no procedure, and so must wait for one that is running or unfinished. */
+  /** The caller is no procedure, and so must wait for one that is running or unfinished. The default is `!isCommand`. */
   readonly isAutomatic?: boolean;
+  /** The node on which a service has just stopped. Its edits follow the service even during a procedure. */
+  readonly stoppedOn?: string;
 }
 
 /** A problem, and the paths that it has kept from being equal or in use. */
@@ -102,7 +104,7 @@ class Sync {
 
   async run(): Promise<Result<Setback[]>> {
     const pair = this.#pair;
-    const { quietMs, choices, isAutomatic } = this.#request;
+    const { quietMs, choices, isCommand, isAutomatic = !isCommand } = this.#request;
     const both = await askBoth(pair, (steps) => steps.inspectWhenQuiet({ quietMs, isAutomatic }));
     if (!both.ok) {
       await this.#report([{ paths: [], problem: both.problem }]);
@@ -113,7 +115,7 @@ class Sync {
     const activities = isAutomatic ? await onBoth(pair, activitySteps, (host) => host.read({})) : success([]);
     if (!activities.ok) return activities;
     const busy = activities.value.findIndex(({ isRunning, task }) => isRunning || task !== undefined);
-    if (busy >= 0) return success(await this.#pause(pair.nodes[busy]!, states));
+    if (busy >= 0) return success(await this.#pause(pair.nodes[busy]!, both.value, states));
     for (const { node, marks } of both.value)
       if (marks?.includes('patched')) await filesOn(pair, node).inspectWhenQuiet({ quietMs: 0, endsPatch: true });
     for (const state of states)
@@ -148,7 +150,12 @@ class Sync {
   }
 
   /** The wait is no finding, and the findings from before the procedure stay. */
-  async #pause(node: string, states: readonly PathState[]): Promise<Setback[]> {
+  async #pause(node: string, both: readonly Inspection[], states: readonly PathState[]): Promise<Setback[]> {
+    const sender = both.find((one) => one.node === this.#request.stoppedOn && one.marks?.length === 0);
+    const copies = states.flatMap((one) =>
+      one.kind === 'copy' && one.from.node === sender?.node && !one.merged ? one : [],
+    );
+    if (sender !== undefined && copies.length > 0) await this.#copyAll(copies, sender.sets);
     const paths = states.flatMap(({ kind, path }) => (kind === 'equal' ? [] : path));
     const setback = { paths, problem: { code: 'kept-files-paused', fields: { host: node } } };
     const earlier = readTroubles(this.#pair.directories).filter(({ nodes }) => nodes.length > 0);
@@ -286,7 +293,7 @@ export const syncSteps: StepTable<{
     background: () =>
       withPair<unknown>(context, async (pair) =>
         deciderOf(pair.nodes) === context.node && (await checkOnline(pair)).ok
-          ? syncHere(pair, { choices: [], quietMs: backgroundQuietMs, isCommand: false, isAutomatic: true })
+          ? syncHere(pair, { choices: [], quietMs: backgroundQuietMs, isCommand: false })
           : // A host on its own still undoes an interrupted copy, and records the signs of a restore.
             filesOn(pair, context.node).inspectWhenQuiet({ quietMs: backgroundQuietMs }),
       ),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { keepFiles, syncFiles } from '../../../../../src/admin/procedures/files/choose.ts';
 import { copyForPatch } from '../../../../../src/admin/procedures/files/lifecycle.ts';
-import { syncNow } from '../../../../../src/admin/procedures/files/sync.ts';
+import { syncHere, syncNow } from '../../../../../src/admin/procedures/files/sync.ts';
 import { taskRecordsIn } from '../../../../../src/admin/procedures/runner/task-record.ts';
 import { driftOf } from '../../../../../src/core/kept-files/direction.ts';
 import { takeLock } from '../../../../../src/io/files/command-lock.ts';
@@ -115,6 +115,17 @@ describe('a procedure', () => {
     expect(await hosts.sync()).toEqual([]);
     expectBoth({ ...first, 'site/key': 'key 2' });
   });
+
+  it.each([false, true])(
+    'lets a moving service take its files along, unless they are patched (%s)',
+    async (isPatched) => {
+      if (isPatched) setMark(hosts.context('node1'), 'patched');
+      hosts.write('node1', { 'site/key': 'key 2' });
+      const unlock = await takeLock(hosts.context('node1').runDir);
+      await syncHere(hosts.pair, { choices: [], quietMs: 30, isCommand: false, stoppedOn: 'node1' }).finally(unlock);
+      expect(hosts.read('node2')['site/key']).toBe(isPatched ? 'key 1' : 'key 2');
+    },
+  );
 
   it('that has failed leaves its changes held, also those of a command that outlasts it', async () => {
     setMark(hosts.context('node2'), 'patched');
