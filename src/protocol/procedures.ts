@@ -20,6 +20,9 @@ export const statusNote: string = 'status';
 /** This file there shows that a task has continued after a boot, and has failed. The next task removes it. */
 export const taskFailureName: string = 'procedure-failed';
 
+/** The unit in which `pairbeat patch` runs its command. */
+export const patchUnit: string = 'pairbeat-patch.service';
+
 const name = { type: 'string', pattern: '^[a-z][A-Za-z]{0,39}$' } as const;
 
 export const stepRequestSchema = {

@@ -28,7 +28,9 @@ import {
   readState,
 } from '../../../io/kept-files/records.ts';
 import { Obstacle, stampOf, tooLarge } from '../../../io/kept-files/walk.ts';
+import { patchUnit } from '../../../protocol/procedures.ts';
 import { markCondition, presentCondition, sicknessStage } from '../../../readiness/host/sender-condition.ts';
+import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
 import type { NodeContext } from '../runner/node-steps.ts';
 import { requireAllowed } from './install.ts';
 import { changeState, withWholeFiles } from './store.ts';
@@ -130,6 +132,12 @@ function recordDoubts(context: NodeContext, path: string, found: Inspected | und
   }));
 }
 
+/** Ctrl-C leaves the command of a patch running. */
+async function isPatchRunning(): Promise<boolean> {
+  const [properties] = await showUnits([patchUnit]).catch(() => []);
+  return properties !== undefined && propertyOf(properties, 'ActiveState') === 'activating';
+}
+
 /** The plugins of certbot change a server's configuration for a challenge, and then put the former files back. */
 function isCertbotAtWork(path: string): boolean {
   const lock = `${path}/.certbot.lock`;
@@ -146,8 +154,7 @@ export async function inspectWhenQuiet(context: NodeContext, request: QuietReque
   const seen = new Map(added.map((path) => [path, stampOf(path)]));
   const changes = [...seen].flatMap(([path, { stamp, changedMs }]) => (stamp === agreed[path]?.stamp ? [] : changedMs));
   await delay(Math.min(quietMs, Math.max(0, quietMs - (Date.now() - Math.max(0, ...changes)))));
-  // Ctrl-C leaves the command of a patch running.
-  const isPatchOver = endsPatch === true && !(await (await import('../patch/command-unit.ts')).isCommandRunning());
+  const isPatchOver = endsPatch === true && !(await isPatchRunning());
   return withWholeFiles(context, () => {
     const condition = markCondition(context, added);
     const inspection = inspect(context);

@@ -10,6 +10,7 @@ import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { setMark } from '../../../io/kept-files/marks.ts';
 import { commandDirectories } from '../../../io/process/command-forms.ts';
 import { judgeProgram } from '../../../io/process/program-trust.ts';
+import { patchUnit as unit } from '../../../protocol/procedures.ts';
 import { daemonUnit, readUnit, runProgram } from '../init/systemd.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 
@@ -41,7 +42,6 @@ export interface CommandSteps {
   readonly removeUnit: NodeStep;
 }
 
-const unit = 'pairbeat-patch.service';
 const outputBytesMax = 16_384;
 const followPolls = 4;
 const aptSettings = `APT::Get::Assume-Yes "true";
@@ -73,9 +73,6 @@ async function readState(id?: string): Promise<Result<CommandState>> {
   if (value('ActiveState') === 'failed') return success({ kind: 'failed', how });
   return success({ kind: value('SubState') === 'exited' ? 'succeeded' : 'running' });
 }
-
-export const isCommandRunning = (): Promise<boolean> =>
-  readState().then((state) => state.ok && state.value.kind === 'running');
 
 async function removeUnit(): Promise<Result<void>> {
   // Both fail if the unit is gone already.

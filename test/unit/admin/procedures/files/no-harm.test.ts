@@ -11,7 +11,6 @@ import { setMark } from '../../../../../src/io/kept-files/marks.ts';
 import { withPackageTimes } from '../../../../../src/io/kept-files/package-times.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
 import { readTroubles } from '../../../../../src/io/kept-files/records.ts';
-import type { CheckContext } from '../../../../../src/readiness/check.ts';
 import { filesCheck } from '../../../../../src/readiness/host/files-check.ts';
 import { removeTemporaryDirectories } from '../../../../support/temporary-directory.ts';
 import { type Node, TwoHosts } from './two-hosts.ts';
@@ -28,8 +27,10 @@ vi.mock('node:timers/promises', () => ({
 vi.mock('../../../../../src/readiness/host/file-systems.ts', () => ({
   spaceTrouble: () => (world.isFull && !fs.existsSync(hosts.path('node2', '')) ? ['is full', ''] : undefined),
 }));
-vi.mock('../../../../../src/admin/procedures/patch/command-unit.ts', () => ({
-  isCommandRunning: async () => world.isCommandRunning,
+vi.mock('../../../../../src/readiness/unit-properties.ts', async (original) => ({
+  ...(await original<object>()),
+  showUnits: async (units: string[]) => units.map(() => ({})),
+  propertyOf: () => (world.isCommandRunning ? 'activating' : 'inactive'),
 }));
 // The service runs on node1, and its request fails while the file `bad` exists there.
 vi.mock('../../../../../src/client/connection.ts', () => ({
@@ -55,7 +56,7 @@ afterEach(removeTemporaryDirectories);
 const keep = (node: Node): Promise<unknown> => hosts.runs.run(keepFiles, { node, paths: [] });
 const expectBoth = (files: object): void => expect([hosts.read('node1'), hosts.read('node2')]).toEqual([files, files]);
 const check = (self: Node): Promise<unknown> =>
-  hosts.as(self, () => filesCheck.run({ self, peer: '', directories: hosts.context(self) } as CheckContext));
+  hosts.as(self, () => filesCheck.run({ self, peer: '', directories: hosts.context(self) } as never));
 
 function setSickness(stage: string): void {
   const known = join(hosts.context('node2').runDir, 'known');
