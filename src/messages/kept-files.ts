@@ -128,7 +128,7 @@ export const keptFileMessages = {
     what: 'The changes[ that {sender} has made in {paths}] are not copied, because {unit} failed with them on {node}: {cause}.',
     meaning: '{node} has gone back to its previous files.',
     advice:
-      'Correct them[ on {sender}], or discard them with "pairbeat files keep {node}[ {paths}]".[ If they are right, "pairbeat files keep {sender} {paths}" tries again, and "pairbeat request" shows what the service must answer.]',
+      'Correct them[ on {sender}], or discard them with "pairbeat files keep {node}[ {paths}]". [If they are right, "pairbeat files keep {sender} {paths}" tries again. ]"pairbeat request" shows what the service must answer.',
   },
   'kept-files-deletes-new': {
     what: 'This deletes files that only {node} has: {files}.',
