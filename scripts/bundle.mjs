@@ -87,6 +87,10 @@ async function bundlePrograms() {
   metafiles.push(await bundleReadinessCheck());
   const pathsOf = (kind) => metafiles.flatMap((metafile) => Object.keys(metafile[kind]));
   removeStaleFiles(new Set(pathsOf('outputs').map((path) => path.slice(path.lastIndexOf('/') + 1))));
+  // `pairbeat upgrade` recognizes the processes of another build by this digest.
+  const digest = createHash('sha256').update(manifest.version);
+  for (const path of pathsOf('outputs').sort()) if (!path.endsWith('.map')) digest.update(readFileSync(path));
+  writeFileSync(`${output}build-id`, digest.digest('hex').slice(0, 16));
   await bundleLaunchers();
   for (const name of Object.keys(manifest.bin)) writeVersionCheck(name, 'js');
   writeVersionCheck('pairbeat', 'cjs');

@@ -39,6 +39,7 @@ import { createClock } from '../io/system/clock.ts';
 import { endProcess } from '../io/system/end-process.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { releaseStartupMemory } from '../io/system/heap.ts';
+import { installedBuild } from '../io/system/installed-build.ts';
 import { rebootMachine } from '../io/system/reboot.ts';
 import { resetPriorityOfChildren } from '../io/system/start-priority.ts';
 import { openWatchdogDevice } from '../io/system/watchdog-device.ts';
@@ -99,7 +100,8 @@ export async function runAgentHost(runDir: string, runtimeUnitDir = runtimeUnitD
   const predecessor = await takeOverFromPredecessor(files, log);
   killFenceProgramsOfPredecessor(files, log);
   // A daemon finds this process through this file. The start time tells it from a later process with the same ID.
-  const identity = { pid: process.pid, startTime: startTime(), agents: typesOfProvider('pairbeat') };
+  const build = installedBuild();
+  const identity = { pid: process.pid, startTime: startTime(), agents: typesOfProvider('pairbeat'), build };
   replacePlainFile(files.identity, JSON.stringify(identity), 0o600);
   serve(files, existsSync(runtimeUnitDir) ? { runtimeUnitDir, runDir } : undefined, predecessor, log);
 }

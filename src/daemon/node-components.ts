@@ -65,6 +65,7 @@ import { Requests } from './requests/requests.ts';
 import { createHostCache, type HostCache } from './state/host-cache.ts';
 import { buildStatus } from './status/status-report.ts';
 import { TroubleWatch } from './status/trouble-watch.ts';
+import { buildAttribute, buildAttributeValue } from './status/upgrade-report.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
 import { CopyAfterStop } from './units/copy-after-stop.ts';
 import { markedIfDeleted } from './units/deleted-stop.ts';
@@ -442,6 +443,7 @@ export class NodeComponents {
       ready: (hello) => {
         this.hostPid = hello.hostPid;
         this.hostEvents.handlers.ready(hello);
+        setImmediate(() => this.publishBuild());
       },
       lost: (reason) => {
         this.watchdog.reliance.hostLost();
@@ -463,6 +465,13 @@ export class NodeComponents {
     } catch (error) {
       return failure('host-start-failed', { reason: error instanceof Error ? error.message : String(error) });
     }
+  }
+
+  publishBuild(): void {
+    const { engine, directories } = this.#parts;
+    if (!engine.node.hostReady) return;
+    const value = buildAttributeValue(directories.runDir);
+    void this.driver.command({ verb: 'attribute', name: buildAttribute, value, isHidden: true }, 'a check');
   }
 
   /** Applies the current authkeys file. On failure nothing changes, and the reason is logged. */

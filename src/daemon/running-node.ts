@@ -108,6 +108,7 @@ export class RunningNode {
     components.readiness.begin();
     components.diskFencing.open();
     components.hostWatch.begin();
+    components.publishBuild();
     this.#stopDrbdReports = followDrbd(components.activity, { ...this.#parts, driver: components.driver });
     void components.watchdog.test.resume();
     this.#closeFifo = openFifo(this.#parts, components);

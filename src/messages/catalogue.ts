@@ -73,6 +73,7 @@ import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
 import { unitGuardMessages } from './unit-guard.ts';
+import { upgradeMessages } from './upgrade.ts';
 import { volumeTaskMessages } from './volume-tasks.ts';
 import { volumeMessages } from './volumes.ts';
 import { watchdogTestMessages } from './watchdog-test.ts';
@@ -134,6 +135,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   Alerts: alertMessages,
   Maintenance: maintenanceMessages,
   'Patching the hosts': patchMessages,
+  'Finishing an upgrade': upgradeMessages,
   'Move and standby': everydayMessages,
   'Setting up a pair': initMessages,
   Drills: drillMessages,

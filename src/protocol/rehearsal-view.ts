@@ -8,7 +8,6 @@ export const rehearsalPlanText: string =
 export interface RehearsalView {
   /** `atMs` is absent for a node that has never passed. */
   readonly passes: readonly { readonly node: string; readonly atMs: number | undefined }[];
-  readonly note: string | undefined;
 }
 
 /** Returns undefined for a pair that has nothing to rehearse. */
@@ -18,12 +17,10 @@ export function rehearsalViewOf(status: StatusReport): RehearsalView | undefined
   const { nodes, resources } = modelOf(status);
   const hasUnit = resources.some(({ agent, clone }) => clone === undefined && /^(systemd|service|lsb):/.test(agent));
   if (!hasUnit && !rehearsal.isOn && rehearsal.lastMs === undefined) return undefined;
-  const note = 'To rehearse the takeover daily, run "pairbeat rehearse --automatic on".';
   return {
     passes: nodes
       .map(({ name }) => name)
       .sort()
       .map((node) => ({ node, atMs: rehearsal.passedMs[node] })),
-    note: hasUnit && rehearsal.isChosen === false ? note : undefined,
   };
 }

@@ -14,6 +14,7 @@ import type { NodeReadiness } from './readiness.ts';
 import type { RehearsalStatus } from './rehearsal.ts';
 import type { RespawnReport, WatchdogReport } from './supervision-report.ts';
 import type { UnitGuardReport } from './unit-guard.ts';
+import type { UpgradeStatus } from './upgrade.ts';
 import type { WitnessReport } from './witness-status.ts';
 
 export type { FailoverReport };
@@ -102,6 +103,7 @@ export interface StatusReport {
     readonly resourceTexts: readonly (readonly [string, string])[];
   };
   readonly rehearsal?: RehearsalStatus;
+  readonly upgrade?: UpgradeStatus;
 }
 
 export interface DrillReport {

@@ -8,6 +8,8 @@ export const unitGuardWaitMs: number = 120_000;
 
 export interface UnitGuardReport {
   readonly isOn: boolean;
+  /** It is false until a command turns the guard on or off. */
+  readonly isChosen?: boolean;
   /** The units to which the guard applies, or would apply. */
   readonly units: readonly string[];
 }

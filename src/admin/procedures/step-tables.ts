@@ -17,6 +17,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   alerts: async () => (await import('./alerts/node-steps.ts')).alertSteps,
   web: async () => (await import('./web/node-steps.ts')).webSteps,
   boot: async () => (await import('./rolling/boot.ts')).bootSteps,
+  upgrade: async () => (await import('./upgrade/renew.ts')).upgradeSteps,
   patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
   files: async () => (await import('./files/parcels.ts')).parcelSteps,
   fileSync: async () => (await import('./files/sync.ts')).syncSteps,

@@ -25,6 +25,7 @@ const tasks = {
     { name: 'online', summary: 'end the standby of a node' },
     { name: 'maintenance', summary: 'stop managing the resources while you work on them' },
     { name: 'patch', summary: 'update and reboot both hosts, one after the other' },
+    { name: 'upgrade', summary: 'finish an upgrade of Pairbeat on both hosts' },
     { name: 'replace', summary: 'make a new or cloned host the peer' },
     { name: 'backup', summary: 'save the configuration and all settings in one file' },
     { name: 'restore', summary: 'make two new hosts the pair of a backup' },

@@ -36,6 +36,7 @@ const loaders: Readonly<Record<SubcommandName, () => Promise<Register>>> = {
   online: async () => (await import('./operate/standby.ts')).addOnline,
   maintenance: async () => (await import('./operate/maintenance.ts')).addMaintenance,
   patch: async () => subcommandOf((await import('./tasks/patch.ts')).patch),
+  upgrade: async () => subcommandOf((await import('./tasks/upgrade.ts')).upgrade),
   cleanup: async () => (await import('./operate/cleanup.ts')).addCleanup,
   unmanage: async () => (await import('./operate/manage.ts')).addManage,
   manage: async () => (await import('./operate/manage.ts')).addManage,

@@ -35,7 +35,8 @@ export const createSetupRelay = (parts: SetupParts, channel: PeerChannel): Setup
 
 async function perform(parts: SetupParts, request: RelayedRequest): Promise<Result<SetupAnswer>> {
   const names = namesFor(request);
-  if (parts.crm === undefined) return failure(names.needsCrm);
+  const hasBothModes = 'table' in request && ['activity', 'upgrade'].includes(request.table);
+  if (parts.crm === undefined && !hasBothModes) return failure(names.needsCrm);
   const { runDir, stateDir, haDir, logDir } = parts.directories;
   const node = parts.engine.node.options.self;
   const resultFile = join(runDir, `step-result-${randomUUID()}`);

@@ -13,7 +13,6 @@ import { startingCode } from '../../protocol/cluster-model.ts';
 import { isActive, reportOn } from './agent-reports.ts';
 import type { Mask } from './model-replication.ts';
 import type { ListedResource } from './model-resources.ts';
-import { outdatedAgent } from './outdated-agent.ts';
 
 export const startingUnits = (node: NodeState, resources: readonly ListedResource[]): Problem[] =>
   resources.flatMap((resource) =>
@@ -37,10 +36,7 @@ export function withFindings(
       .filter(([, there]) => isActive(there))
       .sort(([left], [right]) => compareText(left, right))
       .flatMap(([name]) =>
-        [
-          ...parseFindings(reportOn(node, resource, name, findingsAttribute) ?? '', mask),
-          ...outdatedAgent(node, resource, name),
-        ].map((finding) => ({
+        parseFindings(reportOn(node, resource, name, findingsAttribute) ?? '', mask).map((finding) => ({
           node: name,
           ...finding,
         })),

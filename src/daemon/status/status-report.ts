@@ -47,6 +47,7 @@ import { bothModels } from './public-model.ts';
 import { quorumReport } from './quorum-report.ts';
 import { processGroupsIn, slowOperationReport } from './slow-operation-report.ts';
 import type { Troubles } from './trouble-watch.ts';
+import { upgradeReport } from './upgrade-report.ts';
 import { witnessReport } from './witness-report.ts';
 
 export interface StatusInputs {
@@ -162,6 +163,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ...(inputs.requests?.length ? { requests: inputs.requests } : {}),
     ...(recipients.length > 0 && { alertRecipients: recipients }),
     healthFailover: { isOn: isHealthFailoverOn(inputs.engine.node.attributes.hidden) },
+    ...upgradeReport(node, inputs),
   };
 }
 

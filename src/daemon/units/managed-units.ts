@@ -92,7 +92,9 @@ export class ManagedUnits {
 
   report(): UnitGuardReport | undefined {
     const { applied } = this.guard;
-    return applied && { isOn: applied.setting.isOn, units: applied.units.map(({ unit }) => unit) };
+    if (applied === undefined) return undefined;
+    const { isOn, serial } = applied.setting;
+    return { isOn, isChosen: serial > 0, units: applied.units.map(({ unit }) => unit) };
   }
 
   #isActive(): boolean {

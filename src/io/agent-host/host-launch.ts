@@ -106,7 +106,7 @@ function isTrustedPeer(socket: Socket): boolean {
 
 const parseIdentity = jsonParser({
   type: 'object',
-  properties: { pid: { type: 'integer' }, startTime: { type: 'number' } },
+  properties: { pid: { type: 'integer' }, startTime: { type: 'number' }, build: { type: 'string' } },
   required: ['pid', 'startTime'],
 });
 
@@ -114,10 +114,10 @@ const parseIdentity = jsonParser({
  * Returns the process that the identity file names, or undefined if the file is missing or invalid. Each host writes
  * its process ID and start time to that file, so that a later daemon can find it.
  */
-export function recordedHost(files: HostFiles): ProcessIdentity | undefined {
+export function recordedHost(files: HostFiles): (ProcessIdentity & { readonly build?: string }) | undefined {
   try {
     const identity = parseIdentity(readPlainFile(files.identity, 4096)?.toString() ?? '');
-    return identity.ok ? { pid: identity.value.pid, startTime: identity.value.startTime } : undefined;
+    return identity.ok ? identity.value : undefined;
   } catch {
     return undefined;
   }

@@ -117,7 +117,7 @@ function Facts({ status, nowMs }: { readonly status: StatusReport; readonly nowM
         </li>
         {rehearsal && <li>{rehearsalText(rehearsal, nowMs)}</li>}
       </ul>
-      {rehearsal?.note && <p class="reason muted">{rehearsal.note}</p>}
+      {status.upgrade?.note && <p class="reason muted">{status.upgrade.note}</p>}
     </>
   );
 }

@@ -48,6 +48,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat witness': 'status',
   'pairbeat readiness': '--help',
   'pairbeat rehearse': '--help',
+  'pairbeat upgrade': '--help',
   'pairbeat guard-units': '--help',
   'pairbeat health-failover': '--help',
   'pairbeat request': 'show',

@@ -139,6 +139,8 @@ function partsOf(call: Call, hosts: Both<Host>): InitParts {
     awaitService: () => awaitService(runDir, interrupted),
     guardUnits: async () => {
       const [guard, health] = await Promise.all([setUnitGuard(runDir, true), setHealthFailover(runDir, true)]);
+      // A stored list, even an empty one, tells `pairbeat upgrade` that the requests were chosen.
+      await storeRequests(runDir, []);
       return guard.ok ? health : guard;
     },
     addRequests: (planned, nodes, services) => addRequests(call, planned, nodes, services),

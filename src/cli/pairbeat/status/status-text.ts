@@ -32,8 +32,9 @@ export function statusText(terminal: Terminal, status: StatusReport): string {
     checkedText(terminal, status.readiness ?? []),
     witnessText(terminal, status),
     fencingText(terminal, status),
-    respawnAndWatchdogText(terminal, status) + healthFailoverLine(terminal, status),
+    respawnAndWatchdogText(terminal, status),
     failoverLine(terminal, status) + drillLine(terminal, status) + rehearsalLines(terminal, status),
+    wrap(status.upgrade?.note ?? '', terminal.columns, '  ', ''),
   ]
     .filter((part) => part !== '')
     .join('\n');
@@ -193,11 +194,6 @@ function silence(lastHeardMs: number | undefined): string {
   return lastHeardMs === undefined ? ' (no packet yet)' : ` (${age(lastHeardMs)})`;
 }
 
-function healthFailoverLine({ columns }: Terminal, { healthFailover }: StatusReport): string {
-  const text = 'A sick host keeps its services until you run "pairbeat health-failover".';
-  return healthFailover?.isOn === false ? wrap(text, columns, '  ', '') : '';
-}
-
 function drillLine(terminal: Terminal, { lastDrill }: StatusReport): string {
   if (lastDrill === undefined) return '';
   const { atMs, who, outcome, outageMs, returnOutageMs, text } = lastDrill;
@@ -216,9 +212,7 @@ function rehearsalLines({ columns }: Terminal, status: StatusReport): string {
   const view = rehearsalViewOf(status);
   if (view === undefined) return '';
   const passes = view.passes.map(({ node, atMs }) => `${node} ${atMs ? formatTime(atMs / 1000, 0) : 'never'}`);
-  return [`Last passed rehearsal: ${passes.join(', ')}.`, view.note ?? '']
-    .map((text) => wrap(text, columns, '  ', ''))
-    .join('');
+  return wrap(`Last passed rehearsal: ${passes.join(', ')}.`, columns, '  ', '');
 }
 
 function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): string {

@@ -40,25 +40,30 @@ export async function performTask<Request, Plan>(
 }
 
 /** A task that has stopped the daemon is resumed without it. */
-export async function findNodes(runDir: string, records?: TaskRecords): Promise<Result<Both<string>>> {
+export async function findNodes(
+  runDir: string,
+  records?: TaskRecords,
+  modes?: 'both modes',
+): Promise<Result<Both<string>>> {
   const status = await ask(runDir, 'status', {});
   if (!status.ok) {
     const record = records?.read();
     return record?.ok && record.value !== undefined ? success(record.value.nodes) : status;
   }
   const { node, cluster, resourceManager } = status.value;
-  if (resourceManager !== 'crm') return failure('procedure-needs-crm');
+  if (resourceManager !== 'crm' && modes === undefined) return failure('procedure-needs-crm');
   return success([node, cluster?.nodes.find(({ name }) => name !== node)?.name ?? 'the peer']);
 }
 
 export async function withTaskParts<Value>(
   call: TaskCall,
   use: (parts: TaskParts) => Promise<RunResult<Value>>,
+  modes?: 'both modes',
 ): Promise<RunResult<Value>> {
   if (process.getuid?.() !== 0) return failure('procedure-needs-root');
   const { directories, flags } = call;
   const records = resumedRecords(directories.stateDir);
-  const nodes = await findNodes(directories.runDir, records);
+  const nodes = await findNodes(directories.runDir, records, modes);
   if (!nodes.ok) return nodes;
   process.umask(0o022);
   const unlock = await takeLock(directories.runDir);

@@ -1,0 +1,53 @@
+/** Turns on each feature of a new pair, with the operation of its single command. */
+import { failure, type Result } from '../../../core/base/result.ts';
+import type { UnitRequest } from '../../../core/network/client-request.ts';
+import type { Feature } from '../../../protocol/upgrade.ts';
+import { setHealthFailover } from '../../health-failover.ts';
+import { chooseRequests, nodeAsker, storeRequests } from '../../requests.ts';
+import { setUnitGuard } from '../../unit-guard.ts';
+import { startJudgingData } from '../init/data-choices.ts';
+import { readSetting, replaceSetting } from '../rehearsal/setting.ts';
+import type { TaskContext } from '../runner/task.ts';
+
+interface FeatureStep {
+  readonly effect: string;
+  /** `requests` are those that passed when the plan was made. */
+  turnOn(context: TaskContext, requests: readonly UnitRequest[]): Promise<Result<unknown>>;
+}
+
+export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
+  guard: {
+    effect: 'systemd starts a managed unit only where the cluster runs it. To decline: pairbeat guard-units --off',
+    turnOn: ({ pair }) => setUnitGuard(pair.directories.runDir, true),
+  },
+  health: {
+    effect:
+      'Services leave a host whose disk, systemd or memory has failed, and that host may be fenced. To decline: pairbeat health-failover --off',
+    turnOn: ({ pair }) => setHealthFailover(pair.directories.runDir, true),
+  },
+  requests: {
+    effect: 'A unit that no longer answers its request is restarted or moved. To decline: pairbeat request remove',
+    async turnOn({ pair, interrupted, progress }, awaited) {
+      const { runDir } = pair.directories;
+      const chosen = await chooseRequests(nodeAsker(runDir), pair.nodes, { awaited, waitMs: 30_000, interrupted });
+      if (!chosen.ok) return chosen;
+      if (interrupted.aborted) return failure('procedure-interrupted');
+      for (const { unit, url } of chosen.value) progress(`${unit} answers ${url}`);
+      progress('A unit that has not answered gets no request. "pairbeat request add UNIT" adds one later.');
+      return storeRequests(runDir, chosen.value);
+    },
+  },
+  rehearsal: {
+    effect:
+      'The passive host tries the services in a sandbox, daily and after changes. To decline: pairbeat rehearse --automatic off',
+    async turnOn({ pair }) {
+      const former = await readSetting(pair);
+      return former.ok ? replaceSetting(pair, former.value, { isOn: true }) : former;
+    },
+  },
+  data: {
+    effect:
+      'Data that would stay behind in a failover makes the status DEGRADED, until you have chosen for its folder.',
+    turnOn: ({ pair }) => startJudgingData(pair.nodes[0], pair.directories),
+  },
+};

@@ -1,0 +1,68 @@
+/** Finds what a new pair has and this one lacks, for the note of the status and for `pairbeat upgrade`. */
+import { residentRevision } from '../../core/agent-kit/resident.ts';
+import { jsonParser } from '../../core/base/json.ts';
+import { settingAttribute } from '../../core/health/report.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { hostFiles } from '../../io/agent-host/host-files.ts';
+import { recordedHost } from '../../io/agent-host/host-launch.ts';
+import { installedBuild } from '../../io/system/installed-build.ts';
+import { messageAttribute } from '../../protocol/postgresql.ts';
+import type { StatusReport } from '../../protocol/status.ts';
+import { type Feature, featureNames } from '../../protocol/upgrade.ts';
+import { servicesOf } from '../requests/services.ts';
+import type { StatusInputs } from './status-report.ts';
+
+/** The build of the node's daemon, followed by ` outdated` if its agent host runs another. */
+export const buildAttribute: string = '#host-build';
+
+const ownBuild = installedBuild();
+const parseMessage = jsonParser({ type: 'object', properties: { revision: { type: 'number' } } });
+
+export function buildAttributeValue(runDir: string): string {
+  const host = recordedHost(hostFiles(runDir));
+  return host === undefined || host.build === ownBuild ? ownBuild : `${ownBuild} outdated`;
+}
+
+/** An instance manager of PostgreSQL outlives even the agent host. */
+const hasOutdatedManager = ({ groups }: NodeState, attributes: ReadonlyMap<string, string>): boolean =>
+  groups.some(({ key }) => {
+    const text = attributes.get(messageAttribute(key));
+    const message = text === undefined ? undefined : parseMessage(text);
+    return message?.ok === true && (message.value.revision ?? 0) < residentRevision;
+  });
+
+export function upgradeReport(
+  node: NodeState,
+  { unitGuard, rehearsal, readiness = [] }: Pick<StatusInputs, 'unitGuard' | 'rehearsal' | 'readiness'>,
+): Pick<StatusReport, 'upgrade'> {
+  const { attributes, options, peer } = node;
+  if (!attributes.hidden.has(buildAttribute)) return {};
+  const nodes = [
+    { name: options.self, published: attributes.hidden },
+    ...(peer.presence === 'up' ? [{ name: options.peer, published: attributes.peerHidden }] : []),
+  ].flatMap((one) => {
+    const [build, mark] = one.published.get(buildAttribute)?.split(' ') ?? [];
+    return build ? [{ ...one, build, isOutdated: mark === 'outdated' || hasOutdatedManager(node, one.published) }] : [];
+  });
+  // A node publishes a setting only after a command has chosen it.
+  const isChosen = (name: string): boolean => attributes.hidden.has(name) || attributes.peerHidden.has(name);
+  const units = servicesOf(node).flatMap(({ unit }) => unit ?? []);
+  const isLacking: Record<Feature, boolean> = {
+    guard: unitGuard?.isChosen === false,
+    health: !isChosen(settingAttribute),
+    requests: !isChosen('#host-requests') && units.some((unit) => unit.endsWith('.service')),
+    rehearsal: rehearsal?.isChosen === false && units.length > 0,
+    data: readiness.some(({ findings }) => findings.some(({ folder, level }) => folder && level === 'note')),
+  };
+  const lacks = (Object.keys(isLacking) as Feature[]).filter((feature) => isLacking[feature]);
+  const outdated = nodes.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])).sort();
+  const actions = [
+    ...(outdated.length > 0 ? [`renew the agent host on ${outdated.join(' and ')}`] : []),
+    ...(lacks.length > 0 ? [`turn on ${lacks.map((feature) => featureNames[feature]).join(', ')}`] : []),
+  ];
+  // The guard changes nothing without a unit, and the command needs Pairbeat on both nodes.
+  const matters = outdated.length > 0 || lacks.some((feature) => feature !== 'guard' || unitGuard?.units.length !== 0);
+  const note = `Run "pairbeat upgrade" to ${actions.join(', and to ')}.`;
+  const builds = Object.fromEntries(nodes.map(({ name, build }) => [name, build]));
+  return { upgrade: { builds, outdated, lacks, ...(matters && peer.product !== 'heartbeat' && { note }) } };
+}

@@ -1,0 +1,21 @@
+/** What a new pair has and this one lacks. `pairbeat upgrade` turns it on. */
+
+export const featureNames = {
+  guard: 'the unit guard',
+  health: 'health failover',
+  requests: 'monitoring with requests',
+  rehearsal: 'the automatic rehearsal',
+  data: 'the warning about data that would stay behind',
+} as const;
+
+export type Feature = keyof typeof featureNames;
+
+export interface UpgradeStatus {
+  /** By node, the build that its daemon runs. A node that is offline or runs release 1.2.0 or earlier is absent. */
+  readonly builds: Readonly<Record<string, string>>;
+  /** The nodes whose agent host or PostgreSQL agent has outlived an upgrade. */
+  readonly outdated: readonly string[];
+  /** The features that are off, although no command has turned them off. `data` is listed only while there is such data. */
+  readonly lacks: readonly Feature[];
+  readonly note?: string;
+}
