@@ -494,7 +494,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'postgresql-upgrade-1.1.0',
-    purpose: 'The same from release 1.1.0, whose agents need a restart',
+    purpose: 'The same from release 1.1.0',
     tier: 'release',
     program: program('system/postgresql/operation/main.ts', 'upgrade-1.1.0'),
     needs: ['hosts', 'history'],
@@ -502,7 +502,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'upgrade',
-    purpose: 'Pairs of the previous release are upgraded without a lost request, in both modes and with a witness',
+    purpose: 'Pairs of earlier releases are upgraded and then equal a new pair, in both modes and with a witness',
     tier: 'release',
     program: program('system/tasks/upgrade.ts'),
     needs: ['hosts', 'history', 'witnesses', 'compiler'],

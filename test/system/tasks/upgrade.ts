@@ -1,9 +1,10 @@
-/** `npm test -- upgrade [PAIR...]`: a pair from the previous release's `init` is upgraded node by node under a web client. */
+/** `npm test -- upgrade [PAIR...]`: a pair from an earlier release's `init` is upgraded under a web client, and then equals a new pair. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { previousRelease, secondStableRelease } from '../../support/release-sources.ts';
 import { exitCode } from '../../support/results.ts';
 import { servingHost } from '../first-pair/client.ts';
 import { earlierPackage, enterHosts } from '../hosts/enter.ts';
@@ -13,11 +14,19 @@ import { reportStory, type Story } from '../hosts/steps.ts';
 import { patienceMs } from '../postgresql/pair.ts';
 import { addToHaCf, attachWatchdogs } from '../postgresql/witness.ts';
 import { reasonsOn, untilHealthy } from '../sick-hosts/pair.ts';
-import { pairbeat, prepare, systemctl, until } from '../units/pair.ts';
+import { pairbeat, prepare, removePair, statusOn, systemctl, until } from '../units/pair.ts';
 import { startWeekWitness } from '../week/witness.ts';
 import { addStrip, basePackages, printState, serviceAddress } from './pair.ts';
+import { assertNewPairHas, assertRefused, finishUpgrade, removeDropIns, traitsOf } from './upgraded.ts';
 
-const pairs: readonly string[] = ['crm', 'haresources', 'crm+witness', 'haresources+witness'];
+const pairs: readonly string[] = [
+  'crm',
+  'haresources',
+  'crm+witness',
+  'haresources+witness',
+  'crm@1.1.0',
+  'haresources@1.1.0',
+];
 const deadtimeSeconds: number = 10;
 /** A finding may need several runs of its check. */
 const findingsMs: number = 65_000;
@@ -38,25 +47,32 @@ function startClient(): () => Promise<string[]> {
   };
 }
 
+async function init(site: Site, pair: string): Promise<void> {
+  const options = ['--mode', pair.split(/[+@]/)[0]!, '--deadtime', String(deadtimeSeconds), '--no-drill', '--yes'];
+  await site.both((host) => systemctl(host, 'start', 'ssh'));
+  await pairbeat(site.hosts[0], 'init', 'node2', '--address', serviceAddress, '--service', 'nginx', ...options);
+  await site.both((host) => systemctl(host, 'stop', 'ssh'));
+}
+
 async function setUp(site: Site, pair: string, previous: string): Promise<void> {
-  const [mode = '', witness] = pair.split('+');
+  const witness = pair.split('+')[1];
   const watchdog = witness && (await attachWatchdogs(site, deadtimeSeconds + 1));
   await site.both((host) => host.write('/var/www/html/index.html', host.name));
   await prepare(site);
   await site.install(previous);
-  const options = ['--mode', mode, '--deadtime', String(deadtimeSeconds), '--no-drill', '--yes'];
-  await pairbeat(site.hosts[0], 'init', 'node2', '--address', serviceAddress, '--service', 'nginx', ...options);
+  await init(site, pair);
   if (watchdog) {
     const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
     await addToHaCf(site, watchdog);
     for (const host of site.hosts) await host.must(argv, { input });
-  } else await (mode === 'crm' ? addStrip(site) : addToHaCf(site, 'stonith_host * fence_strip delay=0'));
+  } else await (pair.startsWith('crm') ? addStrip(site) : addToHaCf(site, 'stonith_host * fence_strip delay=0'));
   await untilHealthy(site);
 }
 
 function story(site: Site, pair: string, previous: string): Story {
   let active: Host;
   let reasonsBefore: string[][];
+  let upgraded: object[];
   return {
     'the previous release sets a healthy pair up': async () => {
       await setUp(site, pair, previous);
@@ -68,6 +84,7 @@ function story(site: Site, pair: string, previous: string): Story {
       for (const host of [site.peerOf(active), active]) {
         await site.upgradeRunning(host, patienceMs);
         await untilHealthy(site);
+        if (host !== active) await assertRefused(host, 'upgrade-releases-differ');
       }
       await sleep(findingsMs);
       const answers = await stopClient();
@@ -75,23 +92,46 @@ function story(site: Site, pair: string, previous: string): Story {
       assert.deepEqual([...new Set(answers)], [active.name]);
     },
     'the status has no new finding': async () => assert.deepEqual(await site.both(reasonsOn), reasonsBefore),
-    'the pair is healthy with the new agent hosts': async () => {
-      for (const host of [site.peerOf(active), active]) {
-        await systemctl(host, 'restart', 'heartbeat');
-        await untilHealthy(site);
-      }
+    'one command finishes the upgrade, with one move': async () => {
+      const stopClient = startClient();
+      await finishUpgrade(site, active);
+      const answers = await stopClient();
+      const served = answers.filter((answer) => /^node\d$/.test(answer));
+      console.log(`        ${answers.length - served.length} of ${answers.length} requests failed`);
+      const turns = served.filter((answer, at) => answer !== served[at - 1]);
+      assert.deepEqual(turns, [active.name, site.peerOf(active).name]);
+      await untilHealthy(site);
+      upgraded = await traitsOf(site);
+    },
+    'a setting that was turned off stays off, without a note': async () => {
+      await pairbeat(active, 'guard-units', '--off');
+      assert.match(await pairbeat(active, 'upgrade', '--yes'), /nothing to do.*the unit guard off/s);
+      assert.doesNotMatch(await statusOn(active), /pairbeat upgrade/);
+      await pairbeat(active, 'guard-units');
     },
     'the service survives a power cut': async () => {
       const serving = await servingHost(site.hosts, serviceAddress);
       await serving.powerOff();
       await until('the peer has the address', () => site.peerOf(serving).hasAddress(serviceAddress));
       assert.equal(await servingHost(site.hosts, serviceAddress), site.peerOf(serving));
+      await assertRefused(site.peerOf(serving), 'procedure-node-unavailable');
+      await serving.powerOn();
+      await untilHealthy(site);
+    },
+    'a new pair has the same settings, drop-ins and status': async () => {
+      await removePair(site);
+      await removeDropIns(site);
+      await init(site, pair);
+      await assertNewPairHas(site, upgraded);
     },
   };
 }
 
-const previous: string = earlierPackage(undefined);
 const named: string[] = process.argv.slice(2);
+const previous: string = earlierPackage(
+  undefined,
+  named[0]?.endsWith('@1.1.0') ? secondStableRelease : previousRelease,
+);
 assert.ok(
   named.every((name) => pairs.includes(name)),
   `Name any of ${pairs.join(', ')}.`,

@@ -70,9 +70,7 @@ async function vacate(context: TaskContext, node: string): Promise<Result<unknow
   const ready = await awaitReady(context, peer);
   if (!ready.ok || movableFrom(ready.value, node).length === 0) return ready;
   context.progress(`Moving the services to ${peer} ...`);
-  const moved = await moveAllTo(context, peer, 'pairbeat upgrade');
-  // The peer is ready, so only a preference for this node refuses the move. The daemon's stop overrides that.
-  return !moved.ok && moved.problem.code === 'move-refused' ? awaitReady(context, peer) : moved;
+  return moveAllTo(context, peer, 'pairbeat upgrade');
 }
 
 /** The pair must be as redundant as before, because the next step may stop the other node. */

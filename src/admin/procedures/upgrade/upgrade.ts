@@ -106,7 +106,7 @@ function clientsText(status: StatusReport, restarts: readonly string[]): { isInt
     (node) => movableFrom(cluster, node).length > 0 || (failsBack && status.groups.some(({ owner }) => owner === node)),
   );
   const moves = isInterrupting
-    ? 'Clients are interrupted briefly while the services move to the other host, and again if they prefer to move back.'
+    ? `Clients are interrupted briefly while the services move to the other host${failsBack ? ', and again by auto_failback' : ''}.`
     : 'No service moves, so clients are not interrupted.';
   const replicas = cluster.resources.some(({ clone }) => clone)
     ? ' Its replicas and clones restart, so writes may wait.'

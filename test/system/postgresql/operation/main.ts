@@ -18,7 +18,7 @@ const stories = {
   restore: restoreStory,
   endurance: enduranceStory,
   upgrade: releaseUpgradeStory,
-  'upgrade-1.1.0': (site: Site) => releaseUpgradeStory(site, true),
+  'upgrade-1.1.0': releaseUpgradeStory,
 };
 
 const command: Command = new Command('npm test -- postgresql-NAME')

@@ -4,16 +4,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
+import { assertNewPairHas, finishUpgrade, removeDropIns, traitsOf } from '../../tasks/upgraded.ts';
 import type { Database } from '../database.ts';
 import { patienceMs, sql } from '../pair.ts';
-import { setUp } from '../set-up.ts';
+import { addDatabase, prepareHosts, setUp } from '../set-up.ts';
 import {
   becomeActive,
   dumpTimer,
   findingsOn,
   move,
   recoversWithoutFindings,
-  reports,
   systemctl,
   unitsStartNoServer,
 } from './checks.ts';
@@ -21,10 +21,10 @@ import {
 /** A finding may need several runs of its check. */
 const findingsMs: number = 65_000;
 
-/** The status calls an agent outdated only if it is from release 1.1.0. */
-export function releaseUpgradeStory(site: Site, hasOutdatedAgents: boolean = false): Story {
+export function releaseUpgradeStory(site: Site): Story {
   const [node1, node2] = site.hosts;
   let database: Database;
+  let upgraded: object[];
 
   async function upgrade(host: Host): Promise<void> {
     const servers = (): Promise<string[]> =>
@@ -54,17 +54,10 @@ export function releaseUpgradeStory(site: Site, hasOutdatedAgents: boolean = fal
       await move(database);
     },
     "the upgrade of the primary's node restarts no server": () => upgrade(node1),
-    'the status names the restart that an outdated agent needs, and the restarts leave no finding': async () => {
-      for (const host of [node2, node1]) {
-        if (hasOutdatedAgents)
-          await reports(
-            host,
-            new RegExp(`^note: .*${host.name} has the new release, run "systemctl restart heartbeat"`),
-          );
-        await systemctl(host, 'restart', 'heartbeat');
-        await database.recovers();
-      }
+    'one command finishes the upgrade, loses no acknowledged row, and leaves no finding': async () => {
+      await finishUpgrade(site, node2);
       await recoversWithoutFindings(database);
+      upgraded = await traitsOf(site);
     },
     'each node survives a power cut of the other': async () => {
       for (const host of site.hosts) {
@@ -78,6 +71,16 @@ export function releaseUpgradeStory(site: Site, hasOutdatedAgents: boolean = fal
       assert.deepEqual(await site.both(findingsOn), [[], []]);
       await database.recovers();
       console.log(`        ${database.clients.acknowledged.length} acknowledged rows`);
+    },
+    'a new pair has the same settings, drop-ins and status': async () => {
+      database.clients.stop();
+      await prepareHosts(site);
+      await removeDropIns(site);
+      // `pairbeat init` does this for a pair without a unit.
+      for (const words of [['guard-units'], ['health-failover'], ['readiness', '--judge-data']])
+        await node1.run(['pairbeat', ...words]);
+      database = await addDatabase(site);
+      await assertNewPairHas(site, upgraded);
     },
   };
 }
