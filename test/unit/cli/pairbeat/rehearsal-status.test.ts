@@ -28,12 +28,6 @@ it('shows when each host last passed', async () => {
   expect(await linesOf(statusWith(passed))).toEqual(['Last passed rehearsal: node1 never, node2 2026-03-04 05:06:07.']);
 });
 
-it('names the command only until the setting is chosen', async () => {
-  const never = 'Last passed rehearsal: node1 never, node2 never.';
-  expect(await linesOf(statusWith(unchosen))).toEqual([never, expect.stringContaining('rehearse --automatic on')]);
-  expect(await linesOf(statusWith({ ...unchosen, isChosen: true }))).toEqual([never]);
-});
-
 it('says nothing in haresources mode, or about a pair without a unit', async () => {
   expect([await linesOf(healthy), await linesOf(statusWith(unchosen, 'ocf:heartbeat:IPaddr2'))]).toEqual([[], []]);
 });

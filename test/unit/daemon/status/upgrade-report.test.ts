@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { statusText } from '../../../../src/cli/pairbeat/status/status-text.ts';
+import type { NodeState } from '../../../../src/core/node/state.ts';
+import { upgradeReport } from '../../../../src/daemon/status/upgrade-report.ts';
+import { messageAttribute } from '../../../../src/protocol/postgresql.ts';
+import { healthy } from '../../cli/fixtures.ts';
+
+const chosenOff = { '#host-failover': '1 off stored', '#host-requests': '{"serial":1,"requests":[]}' };
+const inputsWith = (isChosen: boolean, units = ['nginx.service']) => ({
+  unitGuard: { isOn: false, isChosen, units },
+  rehearsal: { isOn: false, isChosen, passedMs: {} },
+});
+
+function report(own: object, peers: object, inputs: object, { hasUnit = true, product = 'pairbeat' } = {}) {
+  const published = (more: object) => new Map(Object.entries({ '#host-build': 'b1', ...more }));
+  const resources = hasUnit ? [{ type: 'systemd', args: ['nginx'], written: 'systemd::nginx' }] : [];
+  const node = {
+    options: { self: 'node1', peer: 'node2' },
+    peer: { presence: 'up', product },
+    attributes: { hidden: published(own), peerHidden: published(peers) },
+    groups: [{ key: 'db', configuration: { resources } }],
+  };
+  return upgradeReport(node as unknown as NodeState, inputs).upgrade!;
+}
+
+it('names the command and all that is missing in one note, which the terminal shows once', () => {
+  const upgrade = report({}, { '#host-build': 'b1 outdated' }, inputsWith(false));
+  expect(upgrade.note).toBe(
+    'Run "pairbeat upgrade" to renew the agent host on node2, and to turn on the unit guard, health failover, monitoring with requests, the automatic rehearsal.',
+  );
+  const text = statusText({ columns: 200 } as never, { ...healthy, upgrade, healthFailover: { isOn: false } });
+  expect(text.match(/.*pairbeat (upgrade|health-failover).*/g)).toEqual([upgrade.note]);
+});
+
+it('has no note about settings that were turned off, also if only the peer has read them yet', () => {
+  const nothing = { builds: { node1: 'b1', node2: 'b1' }, outdated: [], lacks: [] };
+  expect([report(chosenOff, {}, inputsWith(true)), report({}, chosenOff, inputsWith(true))]).toEqual([
+    nothing,
+    nothing,
+  ]);
+});
+
+it('has no note for a pair without a unit that lacks only features for units', () => {
+  const { lacks, note } = report({ '#host-failover': '1 on stored' }, {}, inputsWith(false, []), { hasUnit: false });
+  expect([lacks, note]).toEqual([['guard'], undefined]);
+});
+
+it('has no note while the peer runs Heartbeat', () => {
+  expect(report({}, {}, inputsWith(false), { product: 'heartbeat' }).note).toBeUndefined();
+});
+
+it('lists data that would stay behind only while that is a note', () => {
+  const lacksWith = (level: string) =>
+    report(chosenOff, {}, { ...inputsWith(true), readiness: [{ findings: [{ level, folder: '/srv' }] }] }).lacks;
+  expect([lacksWith('note'), lacksWith('warning')]).toEqual([['data'], []]);
+});
+
+it('counts an instance manager of release 1.1.0 that has outlived its agent host', () => {
+  expect(report({ [messageAttribute('db')]: '{}' }, {}, inputsWith(true)).outdated).toEqual(['node1']);
+});
