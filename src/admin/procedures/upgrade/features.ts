@@ -22,32 +22,31 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
   },
   health: {
     effect:
-      'Services leave a host whose disk, systemd or memory has failed, and that host may be fenced. To decline: pairbeat health-failover --off',
+      'services leave a host whose disk, systemd or memory has failed, and that host may be fenced. To decline: pairbeat health-failover --off',
     turnOn: ({ pair }) => setHealthFailover(pair.directories.runDir, true),
   },
   requests: {
-    effect: 'A unit that no longer answers its request is restarted or moved. To decline: pairbeat request remove',
+    effect:
+      'a unit that no longer answers its request is restarted or moved. One that does not answer now gets none, until "pairbeat request add". To decline: pairbeat request remove',
     async turnOn({ pair, interrupted, progress }, awaited) {
       const { runDir } = pair.directories;
       const chosen = await chooseRequests(nodeAsker(runDir), pair.nodes, { awaited, waitMs: 30_000, interrupted });
       if (!chosen.ok) return chosen;
       if (interrupted.aborted) return failure('procedure-interrupted');
       for (const { unit, url } of chosen.value) progress(`${unit} answers ${url}`);
-      progress('A unit that has not answered gets no request. "pairbeat request add UNIT" adds one later.');
       return storeRequests(runDir, chosen.value);
     },
   },
   rehearsal: {
     effect:
-      'The passive host tries the services in a sandbox, daily and after changes. To decline: pairbeat rehearse --automatic off',
+      'the passive host tries the services in a sandbox, daily and after changes. To decline: pairbeat rehearse --automatic off',
     async turnOn({ pair }) {
       const former = await readSetting(pair);
       return former.ok ? replaceSetting(pair, former.value, { isOn: true }) : former;
     },
   },
   data: {
-    effect:
-      'Data that would stay behind in a failover makes the status DEGRADED, until you have chosen for its folder.',
+    effect: 'such data makes the status DEGRADED, until you have chosen for its folder.',
     turnOn: ({ pair }) => startJudgingData(pair.nodes[0], pair.directories),
   },
 };

@@ -164,18 +164,9 @@ async function plan(parts: TaskParts, status: StatusReport): Check {
     kind: 'planned',
     question: 'Finish the upgrade?',
     show() {
-      const effects = features.map((feature) => `- ${featureSteps[feature].effect}`);
+      const effects = features.map((feature) => `With ${featureNames[feature]}, ${featureSteps[feature].effect}`);
       const requests = chosen.value.map(({ unit, url }) => `${unit} is to be monitored with ${url}`);
-      parts.showPlan(
-        [
-          ...(effects.length > 0 ? ['A new pair has these features, and this one lacks them:'] : []),
-          ...effects,
-          ...requests,
-          ...stays,
-          text,
-        ],
-        titles,
-      );
+      parts.showPlan([...effects, ...requests, ...stays, text], titles);
       return outcome('dry-run', 'This was a dry run, so nothing was changed.');
     },
     run: {
