@@ -469,9 +469,7 @@ export class NodeComponents {
 
   publishBuild(): void {
     const { engine, directories } = this.#parts;
-    if (!engine.node.hostReady) return;
-    const value = buildAttributeValue(directories.runDir);
-    void this.driver.command({ verb: 'attribute', name: buildAttribute, value, isHidden: true }, 'a check');
+    if (engine.node.hostReady) this.channel.publish(buildAttribute, buildAttributeValue(directories.runDir));
   }
 
   /** Applies the current authkeys file. On failure nothing changes, and the reason is logged. */
