@@ -30,6 +30,7 @@ import { type HostSettings, initialHostSettings } from '../io/agents/host-settin
 import { inventoryKey } from '../io/agents/inventory-key.ts';
 import { systemctlWith } from '../io/agents/systemctl.ts';
 import { runtimeUnitDirectory } from '../io/agents/unit-drop-in.ts';
+import { installedBuild } from '../io/files/installed-build.ts';
 import { readPlainFile, replacePlainFile } from '../io/files/plain-file.ts';
 import { promoteSecondaries } from '../io/netlink/address-lifetimes.ts';
 import { listenToNetwork } from '../io/netlink/listen.ts';
@@ -39,7 +40,6 @@ import { createClock } from '../io/system/clock.ts';
 import { endProcess } from '../io/system/end-process.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { releaseStartupMemory } from '../io/system/heap.ts';
-import { installedBuild } from '../io/system/installed-build.ts';
 import { rebootMachine } from '../io/system/reboot.ts';
 import { resetPriorityOfChildren } from '../io/system/start-priority.ts';
 import { openWatchdogDevice } from '../io/system/watchdog-device.ts';

@@ -5,7 +5,7 @@ import { settingAttribute } from '../../core/health/report.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { hostFiles } from '../../io/agent-host/host-files.ts';
 import { recordedHost } from '../../io/agent-host/host-launch.ts';
-import { installedBuild } from '../../io/system/installed-build.ts';
+import { installedBuild } from '../../io/files/installed-build.ts';
 import { messageAttribute } from '../../protocol/postgresql.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { type Feature, featureNames } from '../../protocol/upgrade.ts';

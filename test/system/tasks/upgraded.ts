@@ -22,7 +22,7 @@ export async function finishUpgrade(site: Site, host: Host): Promise<void> {
       /Run "pairbeat upgrade" to renew the agent host on node1 and node2/.test(await statusOn(each)),
     );
   const before = await site.both(reportOn);
-  console.log(`        ${before[0].upgrade?.note}`);
+  console.log(`        ${before[0]!.upgrade?.note}`);
   console.log(await host.must(['pairbeat', 'upgrade', '--yes'], { timeoutMs: 600_000 }));
   for (const [at, { hostPid }] of (await site.both(reportOn)).entries()) assert.notEqual(hostPid, before[at]!.hostPid);
   for (const each of site.hosts) {

@@ -1,7 +1,7 @@
 /** Replaces the processes of a node that still run an earlier release. */
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { installedBuild } from '../../../io/system/installed-build.ts';
+import { installedBuild } from '../../../io/files/installed-build.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { daemonUnit, runProgram } from '../init/systemd.ts';

@@ -4,7 +4,7 @@
  */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { hasSystemd } from '../../../io/agents/unit-drop-in.ts';
-import { installedBuild } from '../../../io/system/installed-build.ts';
+import { installedBuild } from '../../../io/files/installed-build.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { type Feature, featureNames } from '../../../protocol/upgrade.ts';

@@ -35,7 +35,7 @@ function happen(event: string, effect: () => unknown): Result<unknown> {
 }
 const turnOn = (feature: string) => happen(feature, () => (world.lacks = world.lacks.filter((one) => one !== feature)));
 
-vi.mock('../../../../../src/io/system/installed-build.ts', () => ({ installedBuild: () => 'new' }));
+vi.mock('../../../../../src/io/files/installed-build.ts', () => ({ installedBuild: () => 'new' }));
 vi.mock('../../../../../src/readiness/data/record.ts', () => ({
   isDataJudged: () => world.isJudged,
   judgeData: () => happen('data', () => (world.isJudged = true)),
