@@ -52,6 +52,7 @@ export const awaitStatus = (
   });
 
 async function restart(context: TaskContext, node: string, step: 'restartDaemon' | 'restartService') {
+  if (step === 'restartService') await context.work?.expectAbsence(node);
   const asked = await context.pair.on(node, upgradeSteps)[step]({});
   // The peer's daemon may end before it has answered.
   if (!asked.ok && asked.problem.fields['state'] !== 'not answering') return asked;

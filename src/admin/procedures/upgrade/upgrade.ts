@@ -170,6 +170,7 @@ async function plan(parts: TaskParts, status: StatusReport): Check {
       return outcome('dry-run', 'This was a dry run, so nothing was changed.');
     },
     run: {
+      task: 'upgrade',
       steps,
       begin: async () => success(undefined),
       undo: async (cause) => ({ ...cause, rollback: 'kept' }),
