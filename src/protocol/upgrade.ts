@@ -3,7 +3,7 @@
 export const featureNames = {
   guard: 'the unit guard',
   health: 'health failover',
-  requests: 'monitoring with requests',
+  requests: 'request monitoring',
   rehearsal: 'the automatic rehearsal',
   data: 'the warning about data that would stay behind',
 } as const;

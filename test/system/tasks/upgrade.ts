@@ -109,12 +109,17 @@ function story(site: Site, pair: string, previous: string): Story {
       assert.doesNotMatch(await statusOn(active), /pairbeat upgrade/);
       await pairbeat(active, 'guard-units');
     },
+    'the command refuses while the peer is down': async () => {
+      await systemctl(active, 'stop', 'heartbeat');
+      await assertRefused(site.peerOf(active), 'procedure-node-unavailable');
+      await systemctl(active, 'start', 'heartbeat');
+      await untilHealthy(site);
+    },
     'the service survives a power cut': async () => {
       const serving = await servingHost(site.hosts, serviceAddress);
       await serving.powerOff();
       await until('the peer has the address', () => site.peerOf(serving).hasAddress(serviceAddress));
       assert.equal(await servingHost(site.hosts, serviceAddress), site.peerOf(serving));
-      await assertRefused(site.peerOf(serving), 'procedure-node-unavailable');
       await serving.powerOn();
       await untilHealthy(site);
     },

@@ -140,7 +140,7 @@ async function plan(parts: TaskParts, status: StatusReport): Check {
   const data = { restarts, features, declined, interruptsClients: isInterrupting };
   const steps = [
     ...restarts.map((node) => ({
-      title: `Restart Pairbeat on ${node}, whose agent host still runs an earlier release`,
+      title: `Restart Pairbeat on ${node}, to renew its agent host`,
       perform: () => renewAgentHost(parts, node, modelOf(status).verdict.canFailOver),
     })),
     ...features.map((feature) => ({

@@ -26,7 +26,7 @@ function report(own: object, peers: object, inputs: object, { hasUnit = true, pr
 it('names the command and all that is missing in one note, which the terminal shows once', () => {
   const upgrade = report({}, { '#host-build': 'b1 outdated' }, inputsWith(false));
   expect(upgrade.note).toBe(
-    'Run "pairbeat upgrade" to renew the agent host on node2, and to turn on the unit guard, health failover, monitoring with requests, the automatic rehearsal.',
+    'Run "pairbeat upgrade" to renew the agent host on node2, and to turn on the unit guard, health failover, request monitoring, the automatic rehearsal.',
   );
   const text = statusText({ columns: 200 } as never, { ...healthy, upgrade, healthFailover: { isOn: false } });
   expect(text.match(/.*pairbeat (upgrade|health-failover).*/g)).toEqual([upgrade.note]);
