@@ -92,7 +92,7 @@ export const compose: Feature = {
 };
 
 export const alert: Feature = {
-  async add({ site, alerts }) {
+  async add({ site, alerts, mails }) {
     const server = createServer(async (request, response) => {
       // A power cut may end a request early.
       const body = await text(request).catch(() => undefined);
@@ -101,6 +101,7 @@ export const alert: Feature = {
     });
     await once(server.listen(8080, clientAddress).unref(), 'listening');
     await frozenTask(site.hosts[0], 'add alert', webhook);
+    await task(site.hosts[0], 'add', 'alert', ...mails.mail);
   },
   async works({ site, alerts }) {
     const before = alerts.length;

@@ -4,6 +4,7 @@ import { exitCode } from '../../support/results.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import { reportSteps, type Step } from '../hosts/steps.ts';
 import { keepEvidence } from '../power-cuts/pair.ts';
+import { startSink } from '../tasks/mail-sink.ts';
 import * as events from './events.ts';
 import * as features from './features.ts';
 import { type Feature, installHosts, type Pair, type PairEvent, packages, untilProtected } from './pair.ts';
@@ -23,9 +24,10 @@ const story: Readonly<Record<string, Feature | PairEvent>> = {
   'add service with a Compose project': features.compose,
   'a power cut of the primary': events.cutPrimary,
   'a power cut of both hosts directly after a commit': events.cutBothAfterCommit,
-  'patch --reboot': events.patchWithReboot,
+  'patch --reboot changes a copied folder, and sends two mails': events.patchWithReboot,
   'replace node2': events.replaceNode2,
-  'the new host fences its peer after a power cut': events.cutNode1,
+  'the new host fences its peer after a power cut in a patch, and mails a PROBLEM': events.cutNode1InPatch,
+  'both hosts are rebuilt from a backup': events.rebuild,
 };
 
 function stepsOf(pair: Pair): Step[] {
@@ -55,7 +57,7 @@ function stepsOf(pair: Pair): Step[] {
 }
 
 await enterHosts(import.meta.url, { packages }, async (site) => {
-  const steps = stepsOf({ site, alerts: [] });
+  const steps = stepsOf({ site, alerts: [], mails: startSink() });
   const hasPassed = await keepStoredFiles('every-feature', site.hosts, () => reportSteps(steps));
   if (!hasPassed) await keepEvidence(site, 'every-feature');
   return exitCode();

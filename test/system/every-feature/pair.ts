@@ -3,14 +3,15 @@ import assert from 'node:assert/strict';
 import type { Alert } from '../../../src/protocol/alerts.ts';
 import { checkAnswer } from '../../compatibility/contract/stories.ts';
 import { devicePassword } from '../../support/fence-devices/mocks.ts';
-import { boot } from '../first-pair/hosts.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import { schema } from '../postgresql/clients.ts';
 import { clusterOn, type Database } from '../postgresql/database.ts';
 import { createCluster, sql } from '../postgresql/pair.ts';
 import { giveFirmware, startMocks } from '../tasks/fencing/devices.ts';
+import type { Sink } from '../tasks/mail-sink.ts';
 import { basePackages, dockerPackages } from '../tasks/pair.ts';
+import { saveInstalledHosts } from '../tasks/rebuild.ts';
 import { resetHosts } from '../tasks/services/shop.ts';
 import { statusOn, until } from '../units/pair.ts';
 import { createContainer, installProject } from './project.ts';
@@ -28,6 +29,7 @@ export interface Pair {
   readonly site: Site;
   /** The requests that the webhook has received. */
   readonly alerts: { readonly reportedBy: string; readonly alert: Alert }[];
+  readonly mails: Sink;
   /** Its clients write from `add postgresql` until the end. */
   database?: Database;
 }
@@ -56,9 +58,8 @@ export async function untilProtected({ site }: Pair): Promise<void> {
   await site.both((host) => until(`${host.name} is PROTECTED`, () => isProtected(host)));
 }
 
-/** Installs the software on both hosts, and saves node2's disk as that of a newly installed host. */
+/** Installs the software on both hosts, and saves their disks as those of newly installed hosts. */
 export async function installHosts({ site }: Pair): Promise<void> {
-  const [node1, node2] = site.hosts;
   await Promise.all([site.install(), startMocks(site)]);
   await site.both(async (host) => {
     host.write('/root/password', `${devicePassword}\n`, 0o600);
@@ -66,11 +67,8 @@ export async function installHosts({ site }: Pair): Promise<void> {
     await createCluster(host);
     await installProject(host);
   });
-  await sql(node1, schema);
   await resetHosts(site);
-  await site.both((host) => host.disk.sync());
-  await node2.powerOff();
-  await node2.disk.saveSnapshot('installed');
-  await boot(node2);
+  await saveInstalledHosts(site);
+  await sql(site.hosts[0], schema);
   await site.both(createContainer);
 }
