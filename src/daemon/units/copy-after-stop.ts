@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { brotliCompressSync } from 'node:zlib';
 import { usPerMs } from '../../core/base/types.ts';
+import { readCheckReport } from '../../core/checks/report.ts';
 import { sicknessOf } from '../../core/health/report.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { type Folders, settingsFile } from '../../io/kept-files/records.ts';
@@ -25,6 +26,8 @@ const afterFailureMs = 300_000;
 export class CopyAfterStop {
   readonly #parts: CopyAfterStopParts;
   readonly #stops = new Set<number>();
+  /** The other units of a move do not wait for a copy that has exceeded its time. */
+  #isCopyLate = false;
 
   constructor(parts: CopyAfterStopParts) {
     this.#parts = parts;
@@ -37,14 +40,22 @@ export class CopyAfterStop {
   /** Calls `deliver` exactly once. `wasDelayed` means that other results may have overtaken this one. */
   afterResult({ id, outcome }: OperationResult, deliver: (wasDelayed: boolean) => void): void {
     const { node, directories, performStep } = this.#parts;
-    if (!this.#stops.delete(id) || outcome !== 'done' || !this.#isPlanned() || !existsSync(settingsFile(directories)))
+    if (
+      !this.#stops.delete(id) ||
+      outcome !== 'done' ||
+      this.#isCopyLate ||
+      !this.#isPlanned() ||
+      !existsSync(settingsFile(directories))
+    )
       return deliver(false);
     const packed = brotliCompressSync(JSON.stringify({ peer: node().options.peer })).toString('base64');
     const copied = performStep({ table: 'fileSyncAfterStop', step: 'copy', packed }).catch(() => {});
     let timer: NodeJS.Timeout | undefined;
-    const late = new Promise((resolve) => (timer = setTimeout(resolve, copyMsMax)));
-    void Promise.race([copied, late]).then(() => {
+    const late = new Promise<true>((resolve) => (timer = setTimeout(resolve, copyMsMax, true)));
+    void Promise.race([copied.then(() => false), late]).then((isLate) => {
       clearTimeout(timer);
+      this.#isCopyLate ||= isLate;
+      void copied.then(() => (this.#isCopyLate = false));
       deliver(true);
     });
   }
@@ -53,6 +64,10 @@ export class CopyAfterStop {
   #isPlanned(): boolean {
     const { crm, peer, attributes, nowUs } = this.#parts.node();
     const hasFailed = crm?.failures.some(({ lastUs }) => nowUs - lastUs < afterFailureMs * usPerMs) ?? true;
-    return !hasFailed && peer.presence === 'up' && sicknessOf(attributes.hidden) === undefined;
+    const isFailing = [...(readCheckReport(attributes.own)?.checks.values() ?? [])].some(
+      ({ state }) => state === 'failing',
+    );
+    const isSick = [attributes.hidden, attributes.peerHidden].some((one) => sicknessOf(one) !== undefined);
+    return !hasFailed && !isFailing && !isSick && peer.presence === 'up';
   }
 }

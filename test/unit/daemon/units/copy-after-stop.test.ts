@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 const unit = { kind: 'call', type: 'systemd:mosquitto', args: ['mosquitto'], written: 'mosquitto' };
 const sickness = JSON.stringify({ kind: 'hungDisk', cause: 'The disk hangs', stage: 'sick' });
 
-function stop({ node = {}, operation = {}, outcome = 'done', hasPaths = true } = {}) {
+function stop({ node = {}, attributes = {}, operation = {}, outcome = 'done', hasPaths = true } = {}) {
   const haDir = temporaryDirectory();
   if (hasPaths) writeFileSync(`${haDir}/files.json`, '');
   const copies: { resolve(value: unknown): void; reject(error: Error): void }[] = [];
@@ -18,7 +18,7 @@ function stop({ node = {}, operation = {}, outcome = 'done', hasPaths = true } =
     options: { peer: 'node2' },
     crm: { failures: [{ lastUs: 0 }] },
     peer: { presence: 'up' },
-    attributes: { hidden: new Map() },
+    attributes: { own: new Map(), hidden: new Map(), peerHidden: new Map(), ...attributes },
     ...node,
   };
   const part = new CopyAfterStop({
@@ -27,9 +27,12 @@ function stop({ node = {}, operation = {}, outcome = 'done', hasPaths = true } =
     performStep: () => new Promise((resolve, reject) => copies.push({ resolve, reject })),
   });
   const deliver = vi.fn();
-  part.beforeOperation({ id: 7, action: 'stop', resource: unit, ...operation } as never);
-  part.afterResult({ id: 7, outcome } as never, deliver);
-  return { copies, deliver };
+  const again = (): void => {
+    part.beforeOperation({ id: 7, action: 'stop', resource: unit, ...operation } as never);
+    part.afterResult({ id: 7, outcome } as never, deliver);
+  };
+  again();
+  return { copies, deliver, again };
 }
 
 it.each(['resolve', 'reject'] as const)('reports the stop of a unit once, when the copy ends (%s)', async (end) => {
@@ -43,10 +46,15 @@ it.each(['resolve', 'reject'] as const)('reports the stop of a unit once, when t
   expect(deliver).toHaveBeenCalledOnce();
 });
 
-it('does not wait for a copy that hangs', async () => {
-  const { deliver } = stop();
+it('waits only once for a copy that hangs', async () => {
+  const { copies, deliver, again } = stop();
   await vi.advanceTimersByTimeAsync(copyMsMax);
-  expect(deliver).toHaveBeenCalledOnce();
+  again();
+  expect(deliver.mock.calls).toEqual([[true], [false]]);
+  copies[0]!.resolve({});
+  await vi.advanceTimersByTimeAsync(0);
+  again();
+  expect(copies).toHaveLength(2);
 });
 
 it.each([
@@ -57,7 +65,19 @@ it.each([
   ['an address', { operation: { resource: { ...unit, type: 'ocf:heartbeat:IPaddr2' } } }],
   ['the recovery from a failure', { node: { crm: { failures: [{ lastUs: 1e9 - 1 }] } } }],
   ['a lost peer', { node: { peer: { presence: 'dead' } } }],
-  ['a sick host', { node: { attributes: { hidden: new Map([['#host-sickness', sickness]]) } } }],
+  ['a sick host', { attributes: { hidden: new Map([['#host-sickness', sickness]]) } }],
+  ['a sick peer', { attributes: { peerHidden: new Map([['#host-sickness', sickness]]) } }],
+  [
+    'a failing check',
+    {
+      attributes: {
+        own: new Map([
+          ['#checks', '[web]'],
+          ['#check-web', '{"state":"failing","weight":0}'],
+        ]),
+      },
+    },
+  ],
   ['haresources mode', { node: { crm: undefined } }],
 ])('copies nothing, and delays nothing, for %s', (_name, situation) => {
   const { copies, deliver } = stop(situation);
