@@ -26,7 +26,9 @@ export const sickHostMessages = {
   },
   'health-failover-unconfirmed': {
     what: '{node} has not confirmed that it has stored the new setting of the health failover.',
-    meaning: 'The command has changed nothing.',
-    advice: 'If the disk of {node} has failed or is full, run the command on its peer. Otherwise repeat it.',
+    meaning:
+      'If you ran the command on {node}, nothing has changed. Otherwise its peer has stored the setting, and {node} keeps trying.',
+    advice:
+      'Check the disk of {node}. If it has failed, the setting applies to both nodes once you have run the command on the peer.',
   },
 } satisfies MessageTable;

@@ -30,7 +30,9 @@ export const unitGuardMessages = {
       'Check that /etc and /var/lib are writable, and that systemctl answers. The daemon tries again by itself, but a failed command must be repeated.',
   },
   'unit-guard-unconfirmed': {
-    what: '{node} has not confirmed the new setting of the unit guard, so the former one stays.',
+    what: '{node} has not confirmed the new setting of the unit guard.',
+    meaning:
+      'If you ran the command on {node}, nothing has changed. Otherwise its peer has stored the setting, and {node} keeps trying.',
     advice: 'Run "pairbeat status" on {node} to see the cause, and then repeat the command.',
   },
   'unit-guard-no-systemd': {

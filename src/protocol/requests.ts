@@ -63,7 +63,7 @@ export interface ClientAnswer {
 
 export interface StoredRequests {
   readonly requests: readonly UnitRequest[];
-  /** A peer that is offline, runs an earlier release or cannot store them adopts them later. */
+  /** A peer that is offline or runs an earlier release adopts them later. */
   readonly isOnPeer: boolean;
 }
 

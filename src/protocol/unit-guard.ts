@@ -14,10 +14,10 @@ export interface UnitGuardReport {
   readonly units: readonly string[];
 }
 
-/** A peer adopts a setting later if it is `offline`, `outdated`, or has not stored and applied it yet (`pending`). */
+/** A peer adopts a setting later if it is `offline` or `outdated`. */
 export interface PeerSettingState {
   readonly name: string;
-  readonly state: 'applied' | 'offline' | 'outdated' | 'pending';
+  readonly state: 'applied' | 'offline' | 'outdated';
 }
 
 export interface UnitGuardAnswer extends UnitGuardReport {

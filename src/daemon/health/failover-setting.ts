@@ -42,7 +42,7 @@ export function failoverSetting(channel: PeerChannel, disk: Pick<Disk, 'read' | 
     update: () => setting.update(),
     async change(isOn) {
       const change = await setting.change(() => ({ isOn }));
-      if (!change.ok) return failure(unconfirmed, { node: channel.self });
+      if (!change.ok) return failure(unconfirmed, { node: change.problem.fields['node'] ?? channel.self });
       return success({ isOn, changed: change.value.former.isOn !== isOn, peer: change.value.peer });
     },
   };

@@ -31,6 +31,8 @@ export interface SettingParts<Value> {
   readonly waitMs: number;
   /** The problem code of a command that has met a hung disk, or a command on the peer. */
   readonly unconfirmed: string;
+  /** The code for a peer that is online and does not confirm. The default is `unconfirmed`. */
+  readonly unconfirmedByPeer?: string;
 }
 
 export interface SettingChange<Value> {
@@ -81,7 +83,7 @@ export class PairSetting<Value extends Numbered> {
     this.#parts.announce();
   }
 
-  /** Succeeds once the value is stored on this node, but also waits for the peer. A failure changes nothing. */
+  /** Succeeds once each node that can take the value has stored it. A failure on this node changes nothing. */
   async change(choose: (former: Value) => Omit<Value, 'serial'>): Promise<Result<SettingChange<Value>>> {
     const { channel, format, write, waitMs } = this.#parts;
     const unconfirmed = failure(this.#parts.unconfirmed, { node: channel.self });
@@ -96,15 +98,24 @@ export class PairSetting<Value extends Numbered> {
     const writing = write(value);
     const written = (await withinMs(waitMs / 2, writing)) ?? unconfirmed;
     if (!written.ok) {
-      // A write that has failed or hung may reach the disk all the same.
-      void writing.then(() => write(this.current)).then(() => this.#endWrite(this.current));
+      void writing.then(({ ok }) => this.#takeBack(value, ok));
       return written;
     }
     this.#endWrite(value);
     for (; leftMs > 0 && this.#peerState(value) === undefined; leftMs -= pollMs) await pause(pollMs);
     const winner = this.pending ?? this.current;
     if (winner.serial === value.serial && format(winner) !== format(value)) return unconfirmed;
-    return success({ former, peer: { name: channel.peer, state: this.#peerState(value) ?? 'pending' } });
+    const state = this.#peerState(value) ?? 'failed';
+    if (state !== 'failed') return success({ former, peer: { name: channel.peer, state } });
+    return failure(this.#parts.unconfirmedByPeer ?? this.#parts.unconfirmed, { node: channel.peer, reason: 'timeout' });
+  }
+
+  /** A write that has failed or hung may reach the disk all the same, where only a higher serial is sure to replace it. */
+  async #takeBack({ serial }: Value, hasArrived: boolean): Promise<void> {
+    const kept = this.pending ?? this.current;
+    const value = hasArrived ? { ...kept, serial: Math.max(kept.serial, serial + 1) } : kept;
+    const written = await this.#parts.write(value);
+    this.#endWrite(written.ok ? value : this.current);
   }
 
   async #adopt(value: Value): Promise<void> {
@@ -134,12 +145,12 @@ export class PairSetting<Value extends Numbered> {
   }
 
   /** Returns undefined while the peer's answer is awaited. */
-  #peerState(value: Value): PeerSettingState['state'] | undefined {
+  #peerState(value: Value): PeerSettingState['state'] | 'failed' | undefined {
     const { channel, capability, ofPeer } = this.#parts;
     if (!channel.has(capability)) return channel.isOnline ? 'outdated' : 'offline';
     const theirs = ofPeer();
     if (theirs === undefined || theirs.progress === 'pending' || this.#isNewer(value, theirs.value)) return undefined;
-    return theirs.progress === 'failed' ? 'pending' : 'applied';
+    return theirs.progress === 'failed' ? 'failed' : 'applied';
   }
 }
 

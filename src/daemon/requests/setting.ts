@@ -54,6 +54,7 @@ export function requestSetting(channel: PeerChannel, disk: Pick<Disk, 'read' | '
     announce: () => setting.current.serial > 0 && channel.publish(attribute, JSON.stringify(setting.current)),
     waitMs: requestsWaitMs,
     unconfirmed: 'requests-unconfirmed',
+    unconfirmedByPeer: 'change-not-stored',
   });
   return {
     async load() {

@@ -25,7 +25,6 @@ function answerText({ isOn, units, peer }: UnitGuardAnswer): string {
     applied: 'both nodes.',
     offline: `this node. ${peer.name} is offline, and adopts the setting when it joins.`,
     outdated: `this node. ${peer.name} runs an earlier release, and adopts the setting after its upgrade.`,
-    pending: `this node only. ${peer.name} could not apply the setting, and keeps trying. Check its disk and its log.`,
   }[peer.state];
   if (!isOn) return `The unit guard is off for ${nodes} A unit that starts outside the cluster only raises an alarm.`;
   const present = units.length === 0 ? '' : `${units.join(', ')}, and `;

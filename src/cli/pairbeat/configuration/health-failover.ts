@@ -25,7 +25,6 @@ function answerText({ isOn, peer }: HealthFailoverAnswer): string {
     applied: 'both nodes.',
     offline: `this node. ${peer.name} is offline, and adopts the setting when it joins.`,
     outdated: `this node. ${peer.name} runs an earlier release, and adopts the setting after its upgrade.`,
-    pending: `this node. ${peer.name} has not stored the setting, and keeps trying. Check its disk.`,
   }[peer.state];
   return isOn
     ? `Health failover is on for ${nodes} A sick host gives its services to a healthy peer, and is fenced if it cannot stop them.`

@@ -73,9 +73,6 @@ async function withAdded(
 
 function outcomeText({ requests, isOnPeer }: Outcome): string {
   const lines = requests.map(({ unit, url }) => `${unit} is monitored with ${url}\n`).join('');
-  const note =
-    isOnPeer === false
-      ? 'The peer is offline, runs an earlier release or cannot write to its disk, and adopts this later.\n'
-      : '';
+  const note = isOnPeer === false ? 'The peer is offline or runs an earlier release, and adopts this later.\n' : '';
   return (lines || 'There is no request. "pairbeat request add" chooses one for each unit.\n') + note;
 }

@@ -50,7 +50,7 @@ test.each(['offline', 'outdated'] as const)('a peer that was %s adopts the setti
 test('a host with a failed disk follows the setting that its peer has stored, and stores it later', async () => {
   const [one, two]: [Host, Host] = [{}, { isBroken: true }];
   start(two, one);
-  expect(await start(one, two)(true)).toMatchObject({ value: { peer: { state: 'pending' } } });
+  expect(await start(one, two)(true)).toEqual(failure('health-failover-unconfirmed', { node: 'there' }));
   expect(two.published).toBe('1 on pending');
   two.isBroken = false;
   await vi.advanceTimersByTimeAsync(5000);

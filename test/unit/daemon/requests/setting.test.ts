@@ -71,12 +71,14 @@ it('changes nothing if the write ends only after the command has failed', async 
     expect(await one.change([])).toMatchObject({ problem: { code: 'requests-unconfirmed' } });
   await pass(60);
   expect([one.setting.current(), two.setting.current(), one.disk.file]).toEqual([requests, requests, two.disk.file]);
+  // The file of the unit guard takes only a higher serial than that of the late write.
+  expect(JSON.parse(one.disk.file!).serial).toBe(3);
 });
 
 it('takes effect on a full peer only when a later write succeeds', async () => {
   const [one, two] = pair();
   two.disk.isFull = true;
-  expect(await one.change(requests)).toEqual(success({ requests, isOnPeer: false }));
+  expect(await one.change(requests)).toEqual(failure('change-not-stored', { node: 'node2', reason: 'timeout' }));
   expect(two.setting.current()).toEqual([]);
   two.disk.isFull = false;
   await pass(6);

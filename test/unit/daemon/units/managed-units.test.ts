@@ -190,7 +190,7 @@ it.each([true, false])('keeps the guard of a peer that cannot store isOn=%s as i
   const [one, other] = pair();
   await one.command(!isOn);
   other.isDiskFull = true;
-  expect(await one.command(isOn)).toMatchObject({ value: { isOn, peer: { state: 'pending' } } });
+  expect(await one.command(isOn)).toMatchObject({ problem: { code: 'unit-guard-unconfirmed' } });
   expect([other.alarms(), other.units.report()?.isOn]).toEqual([['unit-guard-failed'], !isOn]);
   other.isDiskFull = false;
   await pass(16);
