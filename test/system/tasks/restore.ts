@@ -119,11 +119,6 @@ function story(site: Site, node1: Host, node2: Host): Story {
           assert.ok(!site.hosts.some((host) => host.hasAddress(databaseAddress)), 'The empty database is served.');
         },
       }),
-    'each host has its own files and settings again, and the printed commands have restored the constraints':
-      async () => {
-        assert.deepEqual(await site.both(choicesOf), choices);
-        assert.deepEqual(await constraintsNow(), constraints);
-      },
     'the site, the project, the page and the database serve, and the passive host does not start nginx': async () => {
       await isProtected(node1);
       assert.equal(await starts(passiveHost(site), 'nginx'), false);
@@ -133,6 +128,11 @@ function story(site: Site, node1: Host, node2: Host): Story {
       assert.equal(await queryAsClient('select max(number) from ledger'), '7');
       await until('shop runs', async () => (await runningOn(node1, ['shop'])).length === 1);
     },
+    'each host has its own files and settings again, and the printed commands have restored the constraints':
+      async () => {
+        assert.deepEqual(await site.both(choicesOf), choices);
+        assert.deepEqual(await constraintsNow(), constraints);
+      },
     'after a power cut, the peer serves and sends a mail': async () => {
       mails.length = 0;
       await node1.powerOff();
