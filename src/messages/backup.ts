@@ -3,7 +3,7 @@ import type { MessageTable } from './template.ts';
 
 export const backupMessages = {
   'backup-files-invalid': {
-    what: 'No backup was made, because the configuration has errors: {findings}',
+    what: 'No backup was made, because the configuration has errors: {findings}.',
     advice: 'Correct them, and repeat the command. An earlier backup is unchanged.',
   },
   'backup-too-large': {
@@ -11,7 +11,7 @@ export const backupMessages = {
     advice: 'Move the large files out of /etc/ha.d, and repeat the command.',
   },
   'backup-lacks-peer': {
-    what: 'The backup lacks the files of {peer}.[ {reason}]',
+    what: 'The backup lacks the files of {peer}[. {reason}].',
     meaning:
       'A restore gives it those of {node}, so a certificate, witness account or accepted finding that only {peer} has would be lost.',
     advice: 'Repeat the backup when both nodes are online and have the same release.',
