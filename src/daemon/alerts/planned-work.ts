@@ -34,7 +34,8 @@ interface Work {
   /** The work has had a visible effect. On the node of the command, the begin has then been mailed. */
   isVisible?: boolean;
   hasIncident?: boolean;
-  isReported?: boolean;
+  /** What the mail with the result has said about the cluster. */
+  reported?: 'healthy' | 'troubled';
 }
 
 const parseWork: JsonParser<Work> = jsonParser({
@@ -140,10 +141,10 @@ export class PlannedWork {
     return task;
   }
 
-  /** Returns the task that explains this condition of the verdict for now. The result's mail stands for an all-clear. */
+  /** Returns the task that explains this condition of the verdict for now. A healthy result stands for an all-clear. */
   taskOfCondition(condition: string): string | undefined {
     const work = this.#work;
-    if (condition === 'healthy') return work?.isVisible ? this.task : undefined;
+    if (condition === 'healthy') return work?.isVisible && work.reported !== 'troubled' ? this.task : undefined;
     const hasSettled = work?.note.phase !== 'running' && this.#parts.nowMs() >= this.#dueMs;
     return condition === 'down' || hasSettled ? undefined : this.task;
   }
@@ -151,9 +152,9 @@ export class PlannedWork {
   /** Mails the result of finished work now, if that is still due. */
   reportResult(): void {
     const work = this.#work;
-    if (!work?.isVisible || work.isReported || work.note.phase === 'running' || !this.#isOwner) return;
-    work.isReported = true;
+    if (!work?.isVisible || work.reported || work.note.phase === 'running' || !this.#isOwner) return;
     const reason = this.#parts.model()?.verdict.reasons[0]?.text;
+    work.reported = reason === undefined ? 'healthy' : 'troubled';
     const state = reason === undefined ? ', and the cluster is healthy' : `. The status says: ${reason}`;
     const farewell = `. Pairbeat stops on ${this.#parts.node}, and sends no more alerts`;
     this.#report('done', `has finished${work.note.phase === 'last' ? farewell : state}`);

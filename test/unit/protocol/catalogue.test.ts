@@ -53,6 +53,8 @@ const otherHyphenatedWords = new Set(
     list-units
     pairbeat-serve
     sandbox-permit
+    planned-work
+    verdict-planned
     catching-up
     lag-bytes
     lag-seconds

@@ -171,6 +171,23 @@ it('the result stands for the all-clear after a replacement', async () => {
   expect(pair.mails).toEqual([began, finished]);
 });
 
+it('sends the all-clear after a replacement whose result has still named a reason', async () => {
+  const pair = await Pair.up();
+  pair.stop('node2', 'power cut');
+  await pair.wait(60);
+  await pair.note();
+  await pair.boot('node2');
+  await pair.wait(60, 'standby');
+  await pair.note({ phase: 'done' });
+  await pair.wait(25, 'standby');
+  await pair.wait(8, 'readiness-difference');
+  await pair.wait(200);
+  expect(pair.mails.slice(-2)).toEqual([
+    expect.stringMatching(/has finished.*readiness-difference/),
+    'the cluster is healthy again',
+  ]);
+});
+
 const send = (alert: object) => (pair: Pair) =>
   pair.daemons.get('node2')!.send({ node: 'node2', text: 'fault', ...alert } as Alert);
 const faults: [string, number, RegExp, (pair: Pair) => unknown][] = [
