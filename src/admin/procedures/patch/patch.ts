@@ -31,7 +31,7 @@ function commandStep(plan: PatchPlan, context: TaskContext, node: string): TaskS
       if (packages.ok && packages.value === plan.packages) notes.set('packages', 'unchanged');
       return packages;
     },
-    undo: (notes) => leaveCommand(context, node, plan, notes),
+    undo: () => leaveCommand(context, node, plan),
   };
 }
 

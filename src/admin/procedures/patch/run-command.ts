@@ -48,7 +48,7 @@ export async function runCommand(
       if (starts > 0) context.progress(`The command did not end on ${node}, so it runs once more.`);
       notes.set(`starts on ${node}`, String(starts + 1));
       offset = 0;
-      const started = await host.start({ ...launch, isRepeated: starts > 0 });
+      const started = await host.start({ ...launch, isRepeated: starts > 0, marksFiles: true });
       if (!started.ok) return started;
     }
   }
@@ -56,17 +56,12 @@ export async function runCommand(
   return success(undefined);
 }
 
-/** An interrupted package manager leaves a broken host, so the command is left to end by itself. The undo ends with it. */
-export async function leaveCommand(
-  context: TaskContext,
-  node: string,
-  { id }: Launch,
-  notes: Notes,
-): Promise<Result<unknown>> {
+/** An interrupted package manager leaves a broken host, so the command is left to end by itself. */
+export async function leaveCommand(context: TaskContext, node: string, { id }: Launch): Promise<Result<unknown>> {
   const host = context.pair.on(node, commandSteps);
   const followed = await host.follow({ id, offset: 0 });
-  if (!followed.ok) return hasStarted(notes, node) && !hasSucceeded(notes, node) ? followed : success(undefined);
-  if (followed.value.state.kind === 'running') return failure('patch-still-running', { node });
-  await host.removeUnit({});
+  if (followed.ok && followed.value.state.kind === 'running')
+    context.warn({ code: 'patch-still-running', fields: { node } });
+  else if (followed.ok) await host.removeUnit({});
   return success(undefined);
 }

@@ -374,9 +374,8 @@ it('leaves a running command alone after Ctrl-C, and says so', async () => {
   const key = new AbortController();
   world.after['run node2'] = () => (world.hosts['node2']!.unit = 'running');
   world.after['follow'] = () => world.log.length > 0 && key.abort();
-  expect(await runs.run(patchTask, upgrade, { interrupted: key.signal })).toMatchObject({
-    problem: { rollback: 'incomplete' },
-  });
+  await runs.run(patchTask, upgrade, { interrupted: key.signal });
+  expect(runs.record).toBeUndefined();
   expect([world.hosts['node2']!.unit, runs.warnings[0]?.code]).toEqual(['running', 'patch-still-running']);
 });
 
