@@ -39,10 +39,13 @@ export function isWiped(agreed: readonly Entry[], present: readonly Entry[]): bo
   return present.length === 0 || 2 * lost.length > files.length;
 }
 
-/** A full disk ends a write at the end of a page, and may have room again before any check sees it. */
+/** Services empty these files as part of their work. */
+const journal = /[-._](wal|shm|journal|jnl|aof|log|pid|lock)$/;
+
+/** A full disk ends a write at the end of a page, and may have room again before any check sees it. A database always ends there. */
 export const isCutOff = ({ name, before, after }: Change): boolean =>
   before?.type === 'file' &&
   after?.type === 'file' &&
-  after.size % pageBytes === 0 &&
-  (after.size < before.size || before.size % pageBytes !== 0) &&
-  !isInGit(name);
+  (after.size === 0 ? before.size > 0 : after.size % pageBytes === 0 && before.size % pageBytes !== 0) &&
+  !isInGit(name) &&
+  !journal.test(name);

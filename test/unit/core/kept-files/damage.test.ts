@@ -30,6 +30,15 @@ describe('the drift of a folder', () => {
     expect(drift({ ...site, a: 'x'.repeat(5000) }, { ...site, a })).toBe(expected);
   });
 
+  it.each([
+    ['data.db', 'x'.repeat(4096)],
+    ['data.db-wal', ''],
+    ['data.db-journal', ''],
+  ])('is an edit if %s shrinks, unless the host was full', (name, left) => {
+    const [before, after] = ['x'.repeat(8192), left].map((content) => ({ ...site, [name]: content }));
+    expect([drift(before!, after!), drift(before!, after!, 'full')]).toEqual(['edited', 'full']);
+  });
+
   it('is an edit if a file that consists of pages grows', () => {
     expect(drift({ ...site, a: 'x'.repeat(4096) }, { ...site, a: 'x'.repeat(8192) })).toBe('edited');
   });
