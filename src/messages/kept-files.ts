@@ -130,6 +130,11 @@ export const keptFileMessages = {
     advice:
       'Correct them[ on {sender}], or discard them with "pairbeat files keep {node}[ {paths}]". [If they are right, "pairbeat files keep {sender} {paths}" tries again. ]"pairbeat request" shows what the service must answer.',
   },
+  'kept-files-clashed': {
+    what: 'Both hosts have changed these files differently during the patch: {files}.',
+    meaning: 'The version of {node} wins, because the services have run with it.',
+    advice: 'If you need the other version, run "pairbeat files revert".',
+  },
   'kept-files-deletes-new': {
     what: 'This deletes files that only {node} has: {files}.',
     advice: 'If you need them afterwards, run "pairbeat files revert".',

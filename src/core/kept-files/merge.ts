@@ -29,6 +29,19 @@ const gitCache = /(^|\/)\.git\/(.*\/)?(index|(FETCH|ORIG)_HEAD|COMMIT_EDITMSG|gc
 const inWalkOrder = (left: Entry, right: Entry): number =>
   compareText(left.name.replaceAll('/', '\0'), right.name.replaceAll('/', '\0'));
 
+export function editsBetween(former: readonly Entry[], present: readonly Entry[], base = ''): Edits {
+  const changes = changesBetween(former, present);
+  const added = changes.flatMap(({ name, before }) => (before === undefined ? name : []));
+  return { base, changed: changes.map(({ name }) => name), added };
+}
+
+/** Returns the names that both hosts have changed differently. */
+export function clashesOf(first: Edited, second: Edited): string[] {
+  return changesBetween(first.entries, second.entries).flatMap(({ name }) =>
+    [first, second].every(({ edits }) => edits?.changed.includes(name)) && !gitCache.test(name) ? name : [],
+  );
+}
+
 export function merge(first: Edited, second: Edited, rule: MergeRule): Entry[] | undefined {
   if (first.edits === undefined || first.edits.base !== second.edits?.base) return undefined;
   const own = new Set(first.edits.changed);

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import type { Agreement } from '../../core/kept-files/direction.ts';
-import type { Change } from '../../core/kept-files/entries.ts';
+import type { Change, Entry } from '../../core/kept-files/entries.ts';
 import { otherWriter } from '../files/path-writers.ts';
 import { Obstacle } from './walk.ts';
 
@@ -47,8 +47,14 @@ export type Agreements = Readonly<
 /** A copy whose effect on the services is not known yet. */
 export interface Trial {
   readonly version: string;
-  /** `sends` is the digest of the peer's files, if the copy has merged them with this host's. */
-  readonly paths: readonly { readonly path: string; readonly digest: string; readonly sends?: string | undefined }[];
+  readonly paths: readonly {
+    readonly path: string;
+    /** The installed entries, and the digest of the peer's. They differ if the copy has merged them with this host's. */
+    readonly entries: readonly Entry[];
+    readonly sends: string;
+    /** The agreement from before the copy. */
+    readonly former: Agreements[string];
+  }[];
   /** The keys of the resources that worked before. */
   readonly services: readonly string[];
 }

@@ -6,7 +6,7 @@ import * as records from '../../../io/kept-files/records.ts';
 import { digestOf, Obstacle } from '../../../io/kept-files/walk.ts';
 import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
-import { type Inspection, inspect, inspectWhenQuiet, problemOf, type QuietRequest } from './inspect.ts';
+import { forgetPatch, type Inspection, inspect, inspectWhenQuiet, problemOf, type QuietRequest } from './inspect.ts';
 import { type Delivery, install, requireAdded, requireAllowed } from './install.ts';
 import { namedReaders, readersOf, refusalOfCheck, reload, runTests, surveyServices } from './services.ts';
 import { updateBootUnit } from './start-order.ts';
@@ -24,6 +24,7 @@ export interface Uses {
 export interface HostSteps {
   readonly inspect: NodeStep<{ readonly candidates?: readonly string[] }, Inspection>;
   readonly inspectWhenQuiet: NodeStep<QuietRequest, Inspection>;
+  readonly forgetPatch: NodeStep;
   /** Checks a set that root is about to add. */
   readonly findUses: NodeStep<records.PathSet, Uses>;
   readonly configure: NodeStep<{ readonly sets: readonly records.PathSet[] }>;
@@ -140,10 +141,12 @@ async function reloadAndWatch(context: NodeContext): Promise<void> {
   const errors = await reloadAll(context);
   const { trial } = records.readState(context);
   const failure = trial && (await watchServices(context, trial));
-  if (trial !== undefined && failure !== undefined) {
-    await withWholeFiles(context, () => takeBack(context, trial, failure));
+  if (trial && failure && (await withWholeFiles(context, () => takeBack(context, trial, failure)))) {
     await reloadAll(context);
-    throw new Obstacle('kept-files-taken-back', { ...failure });
+    const hasRecovered =
+      (await watchServices(context, trial)) === undefined &&
+      (await workingServices(context)).length >= trial.services.length;
+    throw new Obstacle('kept-files-taken-back', { ...failure, hasRecovered });
   }
   if (trial !== undefined) await withWholeFiles(context, () => changeState(context, () => ({ trial: undefined })));
   if (errors.length > 0) throw errors[0];
@@ -168,6 +171,7 @@ export const hostSteps: StepTable<HostSteps> = {
     return {
       inspect: step(({ candidates }) => inspect(context, candidates)),
       inspectWhenQuiet: step((request) => inspectWhenQuiet(context, request)),
+      forgetPatch: locked(() => forgetPatch(context)),
       findUses: step((set) => findUses(context, set)),
       configure: locked(({ sets }) => configure(context, sets)),
       offer: locked(({ agreed, wanted }) => offer(context, agreed, wanted)),

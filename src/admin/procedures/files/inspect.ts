@@ -11,8 +11,7 @@ import {
   type Mark,
   type Side,
 } from '../../../core/kept-files/direction.ts';
-import { changesBetween } from '../../../core/kept-files/entries.ts';
-import type { Edits } from '../../../core/kept-files/merge.ts';
+import { type Edits, editsBetween } from '../../../core/kept-files/merge.ts';
 import { pathsBeyondLimits, type SizedPath } from '../../../core/kept-files/shares.ts';
 import { orElse } from '../../../io/health/kernel-files.ts';
 import { clearMark, readMarks } from '../../../io/kept-files/marks.ts';
@@ -56,7 +55,7 @@ export interface QuietRequest {
   readonly quietMs: number;
   /** No administrator has asked for the copy. */
   readonly isAutomatic?: boolean | undefined;
-  /** No patch is under way, so later changes are edits again. */
+  /** No patch is under way, so later changes are edits again. Release 1.2.0 cannot tell, so it is the default. */
   readonly endsPatch?: boolean;
 }
 
@@ -74,15 +73,6 @@ function driftSince(agreement: Agreement, path: string, { entries }: Tree, mark:
   const drift = driftOf(agreement, entries, bootMs, mark);
   if (drift !== 'restored' || agreement.doubt !== undefined) return drift;
   return driftOf(agreement, withPackageTimes(path, agreement.entries, entries), bootMs);
-}
-
-function editsSince({ id, entries }: Agreement, tree: Tree): Edits {
-  const changes = changesBetween(entries, tree.entries);
-  return {
-    base: `${id} ${digestOfEntries(entries)}`,
-    changed: changes.map(({ name }) => name),
-    added: changes.flatMap(({ name, before }) => (before === undefined ? name : [])),
-  };
 }
 
 /** Changes nothing. `candidates` are paths that root is about to add. */
@@ -108,7 +98,9 @@ export function inspect(context: NodeContext, candidates: readonly string[] = []
         (own) => own && { id: own.id, earlier: own.earlier, drift: driftSince(own, path, tree, mark) },
       );
       const { stamp, refused } = agreed[path] ?? {};
-      const edits = agreed[path] && editsSince(agreed[path], tree);
+      const edits =
+        agreed[path] &&
+        editsBetween(agreed[path].entries, tree.entries, `${agreed[path].id} ${digestOfEntries(agreed[path].entries)}`);
       paths[path] = { ...tree, node, since, proposed, isSettled: stamp === tree.stamp, edits, refused };
     } catch (error) {
       paths[path] = { problem: problemOf(node, error) };
@@ -132,6 +124,16 @@ function recordDoubts(context: NodeContext, path: string, found: Inspected | und
   }));
 }
 
+/** The changes of a complete patch are edits. */
+export function forgetPatch(context: NodeContext): void {
+  const cleared = (all: Agreements): Agreements =>
+    Object.fromEntries(
+      Object.entries(all).map(([path, one]) => [path, one?.doubt === 'patched' ? { ...one, doubt: undefined } : one]),
+    );
+  changeState(context, ({ agreed, proposed }) => ({ agreed: cleared(agreed), proposed: cleared(proposed) }));
+  clearMark(context, 'patched');
+}
+
 /** Ctrl-C leaves the command of a patch running. */
 async function isPatchRunning(): Promise<boolean> {
   const [properties] = await showUnits([patchUnit]).catch(() => []);
@@ -147,14 +149,14 @@ function isCertbotAtWork(path: string): boolean {
 
 /** A path counts only if it has not changed for `quietMs`, so that files that change together are read together. Records doubts. */
 export async function inspectWhenQuiet(context: NodeContext, request: QuietRequest): Promise<Inspection> {
-  const { quietMs, isAutomatic, endsPatch } = request;
+  const { quietMs, isAutomatic, endsPatch = true } = request;
   const { agreed } = readState(context);
   const added = pathsOf(readSets(context));
   markCondition(context, added);
   const seen = new Map(added.map((path) => [path, stampOf(path)]));
   const changes = [...seen].flatMap(([path, { stamp, changedMs }]) => (stamp === agreed[path]?.stamp ? [] : changedMs));
   await delay(Math.min(quietMs, Math.max(0, quietMs - (Date.now() - Math.max(0, ...changes)))));
-  const isPatchOver = endsPatch === true && !(await isPatchRunning());
+  const isPatchOver = endsPatch && readMarks(context).includes('patched') && !(await isPatchRunning());
   return withWholeFiles(context, () => {
     const condition = markCondition(context, added);
     const inspection = inspect(context);

@@ -12,11 +12,11 @@ import { refusalOf } from '../../../core/kept-files/refusals.ts';
 import { replaceDurably } from '../../../durable/files.ts';
 import { type Contents, readTree } from '../../../io/kept-files/read-tree.ts';
 import {
+  type Agreements,
   type Journal,
   journalFile,
   type PathSet,
   pathsOf,
-  type Refusal,
   readSets,
   readState,
 } from '../../../io/kept-files/records.ts';
@@ -38,7 +38,7 @@ export interface Delivery {
   /** The digest of the sender's files, if `entries` also has changes of this host. */
   readonly sends?: string;
   /** It is set if the delivery takes a copy back. */
-  readonly refused?: Refusal;
+  readonly restores?: Agreements[string];
 }
 
 interface InstallOptions {
@@ -90,15 +90,15 @@ export async function install(
       writer.apply(journal.paths[at]!.changes, known[at]);
     }
     const { agreed: former } = readState(context);
-    const installed = deliveries.map(({ path, entries: wanted, lineage, sends, refused }) => {
+    const installed = deliveries.map(({ path, entries: wanted, lineage, sends, restores }) => {
       const { entries, stamp, digest } = readTree(path);
       const [left] = changesBetween(wanted, entries);
       if (left !== undefined) throw new Obstacle('kept-files-not-replaced', { path: shownName(path, left.name) });
-      const agreement = lineage === undefined ? refused && former[path] : { ...lineage, entries, stamp };
-      return { path, digest, sends, agreement: agreement && { ...agreement, ...(refused && { refused }) } };
+      const agreement = lineage === undefined ? restores : { ...lineage, entries, stamp };
+      return { path, agreement, tried: { path, entries: wanted, sends: sends ?? digest, former: former[path] } };
     });
     const agreed = installed.flatMap(({ path, agreement }) => (agreement === undefined ? [] : [[path, agreement]]));
-    const tried = installed.map(({ path, digest, sends }) => ({ path, digest, sends }));
+    const tried = installed.map((one) => one.tried);
     const readers = await readersOf(host, paths);
     if (!isUntested) await runTests(context, host, readers, sets, 'kept-files-rejected');
     // This write ends the copy.

@@ -1,8 +1,10 @@
 /** The steps with which `pairbeat replace`, `pairbeat patch` and `pairbeat remove --all` take care of the kept paths. */
-import { success } from '../../../core/base/result.ts';
-import { merge } from '../../../core/kept-files/merge.ts';
+import { escapeLine } from '../../../core/base/control-characters.ts';
+import { type Problem, type Result, success } from '../../../core/base/result.ts';
+import { clashesOf, merge } from '../../../core/kept-files/merge.ts';
 import { orElse } from '../../../io/health/kernel-files.ts';
 import { parseSettings, pathsOf, readSets } from '../../../io/kept-files/records.ts';
+import { shownName } from '../../../io/kept-files/walk.ts';
 import { attemptOn } from '../runner/node-steps.ts';
 import type { TaskContext, TaskStep } from '../runner/task.ts';
 import { filesOn } from './parcels.ts';
@@ -10,6 +12,7 @@ import { askBoth, type Choice, choiceOf, copyFrom, sidesOf } from './survey.ts';
 import { syncNow } from './sync.ts';
 
 const setsNote = 'kept paths';
+const choicesMax = 3;
 
 /** Trouble with a path is a warning, because the pair needs its second host even so. */
 export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep => ({
@@ -36,8 +39,12 @@ export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep
   },
 });
 
-/** Returns the choices that end the doubt of a complete patch. The files of `tried` have served, so they win. */
-async function choicesAfterPatch({ pair }: TaskContext, tried: string): Promise<Choice[]> {
+/** The files of `tried` have served, so they win. `clashes` gets the files that the other host loses, by path. */
+async function choicesAfterPatch(
+  { pair }: TaskContext,
+  tried: string,
+  clashes: Map<string, string[]>,
+): Promise<Choice[]> {
   const both = await askBoth(pair, (steps) => steps.inspect({}));
   if (!both.ok) return [];
   return pathsOf(both.value[0].sets).flatMap((path) => {
@@ -47,8 +54,28 @@ async function choicesAfterPatch({ pair }: TaskContext, tried: string): Promise<
     const drifts = sides.value.map(({ since, refused }) => (refused === undefined && since?.drift) || '');
     const isPatched = drifts.includes('patched') && drifts.every((one) => /^(none|touched|edited|patched)$/.test(one));
     const choice = choiceOf(copy);
-    return isPatched && choice.ok && merge(copy.from, copy.to, 'changes') ? { ...choice.value, merges: 'changes' } : [];
+    if (!isPatched || !choice.ok || !merge(copy.from, copy.to, 'changes')) return [];
+    clashes.set(path, clashesOf(copy.from, copy.to));
+    return { ...choice.value, merges: 'changes' };
   });
+}
+
+async function copyAfterPatch(context: TaskContext, tried: string): Promise<Result<Problem[]>> {
+  const { pair, warn } = context;
+  const clashes = new Map<string, string[]>();
+  let problems: Result<Problem[]> = success([]);
+  const has = (kind: RegExp): boolean => problems.ok && problems.value.some(({ code }) => kind.test(code));
+  try {
+    // A write of the service outdates the choices.
+    for (let made = 0; made === 0 || (made < choicesMax && has(/plan-outdated/)); made += 1)
+      problems = await syncNow(pair, await choicesAfterPatch(context, tried, clashes), []);
+  } finally {
+    await askBoth(pair, (steps) => steps.forgetPatch({}));
+  }
+  const files = [...clashes].flatMap(([path, names]) => names.map((name) => escapeLine(shownName(path, name))));
+  if (files.length > 0 && problems.ok && !has(/plan-outdated/))
+    warn({ code: 'kept-files-clashed', fields: { node: tried, files: files.join(', ') } });
+  return has(/plan-outdated|untried|conflict/) ? syncNow(pair, [], []) : problems;
 }
 
 /** Copies the pending edits before a patch, or its changes after `tried` has served with them. Trouble is a warning. */
@@ -56,7 +83,7 @@ export async function copyForPatch(context: TaskContext, tried?: string): Promis
   const { pair, warn } = context;
   if (orElse([], () => readSets(pair.directories)).length === 0) return;
   const problems = await attemptOn(pair.nodes[0], async () =>
-    syncNow(pair, tried === undefined ? [] : await choicesAfterPatch(context, tried), []),
+    tried === undefined ? syncNow(pair, [], []) : copyAfterPatch(context, tried),
   );
   // A repeated patch is the remedy for the changes of a failed one.
   for (const problem of problems.ok ? problems.value : [problems.problem])

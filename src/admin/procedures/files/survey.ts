@@ -111,7 +111,11 @@ function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefine
     return (choice.merges && mergedCopy(copy, choice.merges)) ?? copy;
   }
   for (const { from, to } of sides.map(({ node }) => copyFrom(path, sides, node))) {
-    if (to.refused?.digest !== from.digest) continue;
+    if (to.refused === undefined) continue;
+    // The sender has withdrawn the changes that were taken back.
+    if (from.since?.drift === 'touched' && to.since?.drift === 'edited' && from.since.id === to.since.id)
+      return copyFrom(path, sides, to.node);
+    if (to.refused.digest !== from.digest) continue;
     const { unit, cause } = to.refused;
     return held('kept-files-taken-back', { unit, cause, paths: path, node: to.node, sender: from.node });
   }

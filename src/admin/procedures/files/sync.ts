@@ -6,6 +6,7 @@ import { ask } from '../../../client/connection.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { type Lineage, nextLineage } from '../../../core/kept-files/direction.ts';
 import type { Entry } from '../../../core/kept-files/entries.ts';
+import { clashesOf, merge } from '../../../core/kept-files/merge.ts';
 import { digestOfEntries } from '../../../io/kept-files/read-tree.ts';
 import {
   type Agreements,
@@ -26,7 +27,7 @@ import { checkOnline } from '../runner/wait.ts';
 import type { Inspection, Readable } from './inspect.ts';
 import { filesOn } from './parcels.ts';
 import { versionName, withLock } from './store.ts';
-import { askBoth, type Choice, type Copy, isSingleFile, type PathState, statesOf } from './survey.ts';
+import { askBoth, type Choice, type Copy, copyFrom, isSingleFile, type PathState, statesOf } from './survey.ts';
 
 export interface SyncRequest {
   readonly choices: readonly Choice[];
@@ -55,6 +56,14 @@ const retryAfterUndoSeconds = 300;
 const unreported = /^(procedure-node-unavailable|kept-files-(busy|changing|waiting|not-added|plan-outdated))$/;
 
 const failedTest = /^kept-files-(test-failed|rejected)$/;
+
+const takenBack = 'kept-files-taken-back';
+
+/** A choice overrides the hold of files that were taken back, which one command may do only once. */
+const choicesLeft = (choices: readonly Choice[], setbacks: readonly Setback[]): Choice[] =>
+  choices.filter(
+    ({ path }) => !setbacks.some(({ paths, problem }) => problem.code === takenBack && paths.includes(path)),
+  );
 
 const newId = (): string => randomBytes(9).toString('base64url');
 
@@ -105,7 +114,7 @@ class Sync {
   async run(): Promise<Result<Setback[]>> {
     const pair = this.#pair;
     const { quietMs, choices, isCommand, isAutomatic = !isCommand } = this.#request;
-    const both = await askBoth(pair, (steps) => steps.inspectWhenQuiet({ quietMs, isAutomatic }));
+    const both = await askBoth(pair, (steps) => steps.inspectWhenQuiet({ quietMs, isAutomatic, endsPatch: false }));
     if (!both.ok) {
       await this.#report([{ paths: [], problem: both.problem }]);
       return both;
@@ -156,12 +165,30 @@ class Sync {
       one.kind === 'copy' && one.from.node === sender?.node && !one.merged ? one : [],
     );
     if (sender !== undefined && copies.length > 0) await this.#copyAll(copies, sender.sets);
+    for (const one of states)
+      if (sender !== undefined && one.kind === 'held' && one.problem.code === 'kept-files-untried')
+        await this.#copyToPatched(copyFrom(one.path, one.sides!, sender.node));
     const paths = states.flatMap(({ kind, path }) => (kind === 'equal' ? [] : path));
     const setback = { paths, problem: { code: 'kept-files-paused', fields: { host: node } } };
     const earlier = readTroubles(this.#pair.directories).filter(({ nodes }) => nodes.length > 0);
     this.#standing.push(...earlier, troubleOf(setback, []));
     await this.#report([]);
     return paths.length === 0 ? [] : [setback];
+  }
+
+  /** Adds the edits of the stopped host to the patched files, which stay on their host. */
+  async #copyToPatched(copy: Copy): Promise<void> {
+    const { path, from, to } = copy;
+    const merged = from.since?.drift === 'edited' && to.refused?.digest !== from.digest && merge(to, from, 'changes');
+    if (!merged || digestOfEntries(merged) === to.digest || !(await this.#copy([{ ...copy, merged }]))) return;
+    this.#returns.pop();
+    if (clashesOf(from, to).length > 0) return;
+    // Otherwise the next write to a file that was just copied would count as a change on both hosts.
+    const agreement = { ...nextLineage(newId(), [from, to]), entries: from.entries, stamp: from.stamp };
+    await inOrder(
+      () => filesOn(this.#pair, to.node).agree({ agreed: { [path]: { ...agreement, doubt: 'patched' } } }),
+      () => filesOn(this.#pair, from.node).agree({ agreed: { [path]: agreement } }),
+    );
   }
 
   #note(paths: readonly string[], result: Result<unknown>, rejected?: Setback['rejected']): void {
@@ -179,18 +206,26 @@ class Sync {
   /** Copies all paths together, because one may need another. If that fails, each group gets an attempt of its own. */
   async #copyAll(copies: readonly Copy[], sets: readonly PathSet[]): Promise<boolean> {
     const groups = groupsOf(copies, sets);
+    let batch: Problem | undefined;
     if (groups.length > 1 && !groups.some((own) => this.#rejectionOf(own))) {
       if (await this.#copy(copies)) return true;
-      if (unreported.test(this.#setbacks.at(-1)!.problem.code)) return false;
+      batch = this.#setbacks.at(-1)!.problem;
+      if (unreported.test(batch.code)) return false;
       this.#setbacks.pop();
     }
-    let isCopied = false;
+    let copied = 0;
+    let last = batch;
     for (const own of groups) {
       const rejection = this.#rejectionOf(own);
-      if (rejection !== undefined) this.#standing.push(rejection);
-      else if (await this.#copy(own)) isCopied = true;
+      const paths = own.map(({ path }) => path);
+      // A service that still fails cannot judge a copy. If all other groups have passed, this one is the cause.
+      if (batch?.code === takenBack && (last?.fields['hasRecovered'] === false || copied === groups.length - 1))
+        this.#note(paths, failure(takenBack, { ...batch.fields, paths: paths.join(' ') }));
+      else if (rejection !== undefined) this.#standing.push(rejection);
+      else if (await this.#copy(own)) copied += 1;
+      else last = this.#setbacks.at(-1)!.problem;
     }
-    return isCopied;
+    return copied > 0;
   }
 
   /** All copies have the same direction, and arrive together. Returns false, with one setback, if they have not arrived. */
@@ -241,13 +276,13 @@ class Sync {
     const rejected = wasUndone ? { digests: digestsOf(copies), at: uptime() } : undefined;
     this.#note(paths, explained(installed, isRejected ? { sender } : { receiver }), rejected);
     if (!installed.ok) return false;
+    const reloaded = await filesOn(this.#pair, receiver).reload({});
+    if (!reloaded.ok && reloaded.problem.code === takenBack) {
+      this.#note(paths, explained(reloaded, { sender }));
+      return false;
+    }
     const whole = agreements.filter(({ merged }) => merged === undefined);
     this.#note([], await filesOn(this.#pair, sender).agree(agreementsOf(whole)));
-    const reloaded = await filesOn(this.#pair, receiver).reload({});
-    if (!reloaded.ok && reloaded.problem.code === 'kept-files-taken-back') {
-      this.#note(paths, explained(reloaded, { sender }));
-      return true;
-    }
     this.#note([], reloaded);
     for (const { path, from, merged } of copies)
       if (merged) this.#returns.push({ path, from: receiver, sends: digestOfEntries(merged), replaces: from.digest });
@@ -269,7 +304,10 @@ export const syncHere = (pair: RunningPair, request: SyncRequest): Promise<Resul
     const first = await sync.run();
     if (!first.ok || sync.returns.length === 0) return first;
     const returned = (path: string): boolean => sync.returns.some((one) => one.path === path);
-    const choices = [...sync.returns, ...request.choices.filter(({ path }) => !returned(path))];
+    const choices = [
+      ...sync.returns,
+      ...choicesLeft(request.choices, first.value).filter(({ path }) => !returned(path)),
+    ];
     return new Sync(pair, { ...request, choices, quietMs: Math.min(request.quietMs, commandQuietMs) }).run();
   });
 
@@ -295,7 +333,7 @@ export const syncSteps: StepTable<{
         deciderOf(pair.nodes) === context.node && (await checkOnline(pair)).ok
           ? syncHere(pair, { choices: [], quietMs: backgroundQuietMs, isCommand: false })
           : // A host on its own still undoes an interrupted copy, and records the signs of a restore.
-            filesOn(pair, context.node).inspectWhenQuiet({ quietMs: backgroundQuietMs }),
+            filesOn(pair, context.node).inspectWhenQuiet({ quietMs: backgroundQuietMs, endsPatch: false }),
       ),
   }),
 };
@@ -324,6 +362,7 @@ export async function syncNow(
   let setbacks = await attempt();
   // A host that has just booted is still starting its services.
   for (let left = commandRetries; left > 0 && setbacks.ok && setbacks.value.some(isTransient); left -= 1) {
+    request.choices = choicesLeft(request.choices, setbacks.value);
     await pair.pause(2000);
     setbacks = await attempt();
   }

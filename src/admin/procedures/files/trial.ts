@@ -1,7 +1,8 @@
 /** Judges a copy by the services of this host, and takes it back if one that worked before fails afterwards. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../../../client/connection.ts';
-import { type Contents, readTree } from '../../../io/kept-files/read-tree.ts';
+import { editsBetween, merge } from '../../../core/kept-files/merge.ts';
+import { type Contents, digestOfEntries, readTree } from '../../../io/kept-files/read-tree.ts';
 import { type Failure, readState, type Trial } from '../../../io/kept-files/records.ts';
 import type { ServiceHealth } from '../../../protocol/requests.ts';
 import { nodeAsker } from '../../requests.ts';
@@ -49,18 +50,25 @@ export async function watchServices(context: NodeContext, { services }: Trial): 
   return undefined;
 }
 
-/** The caller has the lock. Both hosts keep the ID of their agreement, so the sender's next edit is copied as usual. */
-export async function takeBack(context: NodeContext, { version, paths }: Trial, failure: Failure): Promise<void> {
+/**
+ * The caller has the lock. Edits since the copy stay. The former agreement returns, so that they can be merged with the
+ * sender's next edit. Returns false if nothing of the copy is left.
+ */
+export async function takeBack(context: NodeContext, { version, paths }: Trial, failure: Failure): Promise<boolean> {
   const { agreed } = readState(context);
   const contents: Contents = new Map();
-  const deliveries = paths.flatMap(({ path, digest, sends }) => {
-    const { digest: replaces, parents } = readTree(path);
-    const own = agreed[path];
-    // An edit since the copy must not be lost.
-    if (replaces !== digest || own === undefined) return [];
-    const { entries } = readVersion(context, version, path, contents);
-    const lineage = sends === undefined && { lineage: { id: own.id, earlier: own.earlier } };
-    return { path, entries, parents, replaces, ...lineage, refused: { ...failure, digest: sends ?? digest } };
+  const deliveries = paths.flatMap(({ path, entries: installed, sends, former }) => {
+    const [present, previous] = [readTree(path), readVersion(context, version, path, contents)];
+    const [own, undone] = [present, previous].map(({ entries }) => ({
+      entries,
+      edits: editsBetween(installed, entries),
+    }));
+    const entries = merge(own!, undone!, 'changes');
+    if (entries === undefined || digestOfEntries(entries) === present.digest) return [];
+    const agreement = former ?? (agreed[path] && { ...agreed[path], entries: previous.entries });
+    const restores = agreement && { ...agreement, refused: { ...failure, digest: sends } };
+    return { path, entries, parents: present.parents, replaces: present.digest, restores };
   });
-  await install(context, versionName(true), deliveries, contents, { isUntested: true });
+  if (deliveries.length > 0) await install(context, versionName(true), deliveries, contents, { isUntested: true });
+  return deliveries.length > 0;
 }

@@ -20,6 +20,8 @@ export interface Launch {
   readonly command: readonly string[];
   /** The folders of the volumes. A package's script may write there, which the empty mount point refuses. */
   readonly folders?: readonly string[];
+  /** Release 1.2.0 does not ask for the mark, and would never end it. */
+  readonly marksFiles?: boolean;
 }
 
 export type CommandState =
@@ -93,12 +95,12 @@ function shadowIschroot(runDir: string): string {
 
 async function start(
   context: NodeContext,
-  { id, command, folders = [], isRepeated }: Launch & { readonly isRepeated: boolean },
+  { id, command, folders = [], isRepeated, marksFiles }: Launch & { readonly isRepeated: boolean },
 ): Promise<Result<unknown>> {
   const program = findProgram(context.node, command);
   if (!program.ok) return program;
   await removeUnit();
-  setMark(context, 'patched');
+  if (marksFiles) setMark(context, 'patched');
   const settingsFile = join(context.runDir, 'patch-apt.conf');
   const first = folders.length === 0 ? '' : shadowIschroot(context.runDir);
   const aptPath = first && `DPkg::Path "${first}:/usr/sbin:/usr/bin:/sbin:/bin";\n`;

@@ -3,11 +3,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { keepFiles, syncFiles } from '../../../../../src/admin/procedures/files/choose.ts';
 import { copyForPatch } from '../../../../../src/admin/procedures/files/lifecycle.ts';
+import { filesOn } from '../../../../../src/admin/procedures/files/parcels.ts';
 import { syncHere, syncNow } from '../../../../../src/admin/procedures/files/sync.ts';
 import { taskRecordsIn } from '../../../../../src/admin/procedures/runner/task-record.ts';
 import { driftOf } from '../../../../../src/core/kept-files/direction.ts';
 import { takeLock } from '../../../../../src/io/files/command-lock.ts';
-import { setMark } from '../../../../../src/io/kept-files/marks.ts';
+import { readMarks, setMark } from '../../../../../src/io/kept-files/marks.ts';
 import { withPackageTimes } from '../../../../../src/io/kept-files/package-times.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
 import { readTroubles } from '../../../../../src/io/kept-files/records.ts';
@@ -16,7 +17,14 @@ import { removeTemporaryDirectories } from '../../../../support/temporary-direct
 import { type Node, TwoHosts } from './two-hosts.ts';
 
 const first = { 'site/key': 'key 1', 'site/cert': 'cert 1', 'site/main': 'main 1' };
-const newWorld = () => ({ isFull: false, isCommandRunning: false, isServing: false, isDown: false, failures: 0 });
+const newWorld = () => ({
+  isFull: false,
+  isCommandRunning: false,
+  isServing: false,
+  isDown: false,
+  failures: 0,
+  onFailure: () => {},
+});
 let hosts: TwoHosts;
 let world = newWorld();
 
@@ -40,6 +48,7 @@ vi.mock('../../../../../src/client/connection.ts', () => ({
     if (verb !== 'askAsClient') return { ok: true, value: { cluster: { resources } } };
     const isBad = fs.existsSync(join(hosts.site, 'bad'));
     const isSlow = fs.existsSync(join(hosts.site, 'slow')) && world.failures < 2;
+    if (isBad) world.onFailure();
     world.failures += Number(isBad || isSlow);
     const failure = isBad || isSlow || world.isDown ? { cause: 'it answers with 403' } : undefined;
     return { ok: true, value: { health: [{ key: 'web', unit: 'web.service', state: 'active', failure }] } };
@@ -146,9 +155,51 @@ describe('a procedure', () => {
     }
     await copyForPatch(hosts.runs.parts(), 'node2');
     expectBoth({ ...first, 'site/main': 'node2', 'site/node1': 'new', 'site/node2': 'new' });
-    expect([hosts.runs.warnings, readTroubles(hosts.context('node1'))]).toEqual([[], []]);
+    expect(hosts.runs.warnings).toEqual([
+      { code: 'kept-files-clashed', fields: { node: 'node2', files: `${hosts.site}/main` } },
+    ]);
+    expect(readTroubles(hosts.context('node1'))).toEqual([]);
     hosts.write('node2', { 'site/key': 'key 2' });
     expect(await hosts.sync()).toEqual([]);
+  });
+
+  it('adds the writes of each stopping service to the patched files, which stay on their host', async () => {
+    setMark(hosts.context('node2'), 'patched');
+    hosts.write('node2', { 'site/main': 'patched' });
+    for (const key of ['key 2', 'key 3']) {
+      hosts.write('node1', { 'site/key': key });
+      const unlock = await takeLock(hosts.context('node1').runDir);
+      await syncHere(hosts.pair, { choices: [], quietMs: 30, isCommand: false, stoppedOn: 'node1' }).finally(unlock);
+      expect(hosts.read('node2')).toEqual({ ...first, 'site/key': key, 'site/main': 'patched' });
+    }
+    expect(await hosts.sync()).toEqual(['untried node2']);
+    expect(hosts.read('node1')).toEqual({ ...first, 'site/key': 'key 3' });
+  });
+
+  it.each(['outdates each choice', 'has release 1.2.0'])('that is complete holds nothing if a host %s', async (how) => {
+    setMark(hosts.context('node2'), 'patched');
+    hosts.write('node2', { 'site/main': 'patched' });
+    const { on } = hosts.pair;
+    let writes = 0;
+    vi.spyOn(hosts.pair, 'on').mockImplementation((node, table) => {
+      const steps = on(node, table) as Record<string, (input: object) => Promise<{ value: { paths: object } }>>;
+      const inspect = async (input: object): Promise<unknown> => {
+        const found = await steps['inspect']!(input);
+        if (how.includes('1.2.0')) for (const side of Object.values(found.value.paths)) side.edits = undefined;
+        else await hosts.as('node1', () => fs.writeFileSync(join(hosts.site, 'key'), `write ${++writes}`));
+        return found;
+      };
+      return new Proxy({}, { get: (_, name: string) => (name === 'inspect' ? inspect : steps[name]) }) as never;
+    });
+    await copyForPatch(hosts.runs.parts(), 'node2');
+    expectBoth({ ...first, 'site/main': 'patched', ...(writes > 0 && { 'site/key': `write ${writes}` }) });
+    expect(hosts.runs.warnings).toEqual([]);
+  });
+
+  it('leaves no mark if a node with release 1.2.0 decides', async () => {
+    setMark(hosts.context('node2'), 'patched');
+    await filesOn(hosts.pair, 'node2').inspectWhenQuiet({ quietMs: 0 });
+    expect(readMarks(hosts.context('node2'))).toEqual([]);
   });
 });
 
@@ -187,6 +238,42 @@ describe('a copy to the serving host', () => {
     fs.rmSync(hosts.path('node2', 'site/bad'));
     expect(await hosts.sync()).toEqual([]);
     expectBoth({ ...first, ...own, 'site/key': 'key 2' });
+  });
+
+  it('is taken back although the service writes meanwhile, and that write stays', async () => {
+    world.onFailure = () => fs.writeFileSync(join(hosts.site, 'cache'), 'own');
+    hosts.write('node2', { 'site/bad': 'bad', 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual(['taken-back node1']);
+    expect(hosts.read('node1')).toEqual({ ...first, 'site/cache': 'own' });
+    fs.rmSync(hosts.path('node2', 'site/bad'));
+    expect(await hosts.sync()).toEqual([]);
+    expectBoth({ ...first, 'site/cache': 'own', 'site/key': 'key 2' });
+  });
+
+  it('holds no later write once the sender has withdrawn it', async () => {
+    hosts.write('node2', { 'site/bad': 'bad' });
+    await hosts.sync();
+    hosts.write('node1', { 'site/cache': 'own' });
+    fs.rmSync(hosts.path('node2', 'site/bad'));
+    expect(await hosts.sync()).toEqual([]);
+    expectBoth({ ...first, 'site/cache': 'own' });
+  });
+
+  it('is tried once by a command that repeats the copy of another path', async () => {
+    hosts.write('node1', { 'other/a': '1' });
+    await hosts.add({ paths: [join(hosts.root, 'other')] });
+    hosts.write('node2', { 'site/bad': 'bad', 'other/a': '2', 'other/.certbot.lock': '' });
+    await hosts.runs.run(keepFiles, { node: 'node2', paths: [hosts.site] });
+    expect([world.failures, hosts.read('node1', 'site')]).toEqual([5, first]);
+  });
+
+  it.each([false, true])('holds only the path that makes the request fail (added first: %s)', async (isFirst) => {
+    const paths = [hosts.site, join(hosts.root, 'other')];
+    hosts.write('node1', { 'other/a': '1' });
+    await hosts.add({ paths: isFirst ? paths : paths.toReversed() });
+    hosts.write('node2', { 'site/bad': 'bad', 'other/a': '2' });
+    for (const _ of [1, 2]) expect(await hosts.sync()).toEqual(['taken-back node1']);
+    expect(hosts.read('node1')).toEqual({ ...first, 'other/a': '2' });
   });
 
   it('is discarded by a choice after it was taken back', async () => {
