@@ -13,7 +13,7 @@ export const backupMessages = {
   'backup-lacks-peer': {
     what: 'The backup lacks the files of {peer}[. {reason}].',
     meaning:
-      'A restore gives it those of {node}, so a certificate, witness account or accepted finding that only {peer} has would be lost.',
+      'A restore gives it those of {node}, so a certificate, witness account or accepted finding that only {peer} has would be lost[. {kept} has both hosts as they were at {time}].',
     advice: 'Repeat the backup when both nodes are online and have the same release.',
   },
   'backup-during-task': {

@@ -32,7 +32,7 @@ const outcomes: Partial<Record<ExitName, string>> = {
   digest: '`check --peer`, `replay`: a difference was found',
   quorum: '`quorum`: this node has no quorum',
   'not-yet-in-effect': '`rotate-key`: the rotation is not complete yet',
-  degraded: '`status`: the pair is degraded; `witness status`: the witness is not in effect',
+  degraded: '`status`, `replace`, `restore`: the pair is degraded; `witness status`: the witness is not in effect',
 };
 
 /**

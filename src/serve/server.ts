@@ -15,7 +15,7 @@ import { statusFor } from '../protocol/public-view.ts';
 import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { StatusReport } from '../protocol/status.ts';
 import { jsonResponse, type PageResponse, pages } from './pages.ts';
-import { divertPlainHttp, type SharedPort, sharePort } from './shared-port.ts';
+import { divertPlainHttp, lossOf, type SharedPort, sharePort } from './shared-port.ts';
 import { streamsMax } from './web/event-streams.ts';
 import { checkSignIn, loadCredentials, type Tls, type WebOptions } from './web/options.ts';
 import { isWebPath, WebServer } from './web/web-server.ts';
@@ -72,10 +72,14 @@ export async function serve(options: ServeOptions): Promise<Result<RunningServer
     return isWebPath(url.pathname) ? web.respond(request, response, url) : answer(request, response, read, options);
   };
   server.on('request', (request, response) => void handle(request, response).catch(() => response.destroy()));
+  let loss: string | undefined;
   const yielding =
     shared?.isPage === false
       ? setInterval(() => {
-          if (shared.otherAt(host) === undefined) void (server.listening || listen(server, host, port));
+          const [page, former] = [shared.otherAt(host), loss];
+          loss = lossOf(host, page);
+          if (loss !== undefined && loss !== former) options.log?.(loss);
+          if (page === undefined) void (server.listening || listen(server, host, port));
           else if (server.listening) void closeAll(server);
         }, sharedPortMs)
       : undefined;

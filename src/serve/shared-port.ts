@@ -36,6 +36,12 @@ const plain = (address: string): string => (address === 'localhost' ? '127.0.0.1
 const includes = (bound: string, address: string): boolean =>
   bound === '::' || bound === address || (bound === '0.0.0.0' && !address.includes(':'));
 
+/** Returns an error if pairbeat-serve gives up addresses at which the page's server does not answer for it. */
+export const lossOf = (own: string, page: Listener | undefined): string | undefined =>
+  page === undefined || includes(plain(page.address), plain(own))
+    ? undefined
+    : `Error: pairbeat-serve cannot listen on ${own}, because pairbeat-web has port ${page.port} on ${page.address}. Other addresses get no answer. Give both units the same address in PAIRBEAT_LISTEN, or different ports.`;
+
 function readListener(file: string): Listener | undefined {
   try {
     const parsed = parseListener(readFileSync(file, 'utf8'));

@@ -21,7 +21,7 @@ export interface ComparisonRecord {
 }
 
 const table = { type: 'object', additionalProperties: { type: 'string' } } as const;
-const parseRecord: JsonParser<ComparisonRecord> = jsonParser({
+export const parseRecord: JsonParser<ComparisonRecord> = jsonParser({
   type: 'object',
   required: ['resources', 'ignored'],
   properties: {

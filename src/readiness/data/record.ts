@@ -14,7 +14,7 @@ export interface DataFolder extends WrittenFile {
 }
 
 const text = { type: 'string' } as const;
-const parseFolders: JsonParser<DataFolder[]> = jsonParser({
+export const parseFolders: JsonParser<DataFolder[]> = jsonParser({
   type: 'array',
   items: { type: 'object', required: ['folder', 'file', 'unit'], properties: { folder: text, file: text, unit: text } },
 });

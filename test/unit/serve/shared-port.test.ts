@@ -21,11 +21,13 @@ async function host() {
   const { port, close } = (free as { value: RunningServer }).value;
   await close();
 
+  const logged: string[] = [];
+  const log = (line: string) => void logged.push(line);
   async function start(unit: 'pairbeat-web' | 'pairbeat-serve', address = '127.0.0.1') {
     const folder = join(run, unit);
     mkdirSync(folder);
     const own = unit === 'pairbeat-web' ? { tls, users: accountsFile([ann]) } : {};
-    const server = await tryToServe({ runDir, address, port, environment: { RUNTIME_DIRECTORY: folder }, ...own });
+    const server = await tryToServe({ runDir, address, port, log, environment: { RUNTIME_DIRECTORY: folder }, ...own });
     if (!server.ok) throw new Error(server.problem.code);
     return () => server.value.close().then(() => rmSync(folder, { recursive: true }));
   }
@@ -36,7 +38,7 @@ async function host() {
         resolve(response.resume().statusCode),
       ).on('error', () => resolve(undefined));
     });
-  return { start, statusOf };
+  return { start, statusOf, logged };
 }
 
 it.each([
@@ -56,6 +58,15 @@ it('answers plain HTTP only while pairbeat-serve runs, and only at its address',
   expect(await statusOf('http', '/metrics')).toBeUndefined();
   await start('pairbeat-serve', '127.0.0.2');
   expect([await statusOf('http', '/metrics'), await statusOf('https', '/metrics')]).toEqual([undefined, 200]);
+});
+
+it('logs an error if the page has the port at only one of the addresses of pairbeat-serve', { timeout }, async () => {
+  const { start, logged } = await host();
+  await start('pairbeat-web');
+  await start('pairbeat-serve', '0.0.0.0');
+  await vi.waitFor(() => expect(logged.join()).toMatch(/on 0\.0\.0\.0, .* on 127\.0\.0\.1.*PAIRBEAT_LISTEN/), {
+    timeout,
+  });
 });
 
 it('keeps the metrics after the page has stopped', { timeout }, async () => {

@@ -49,9 +49,9 @@ const entry = {
 } as const;
 const image = {
   type: 'object',
-  required: ['node', 'host', 'trees', 'contents', 'enabled'],
+  required: ['node', 'host', 'trees', 'contents', 'enabled', 'devices', 'packaged'],
   properties: {
-    ...{ node: text, host: text, enabled: texts },
+    ...{ node: text, host: text, enabled: texts, devices: texts, packaged: texts },
     contents: { type: 'object', additionalProperties: text },
     trees: { type: 'object', required: ['ha.d'], additionalProperties: { type: 'array', items: entry } },
   },
@@ -120,7 +120,13 @@ export function readBackup(file: string): Result<Backup> {
   return isUsable ? parsed : failure('restore-file-unusable', { file });
 }
 
-/** An earlier backup stays until the new one is on the disk. Its owner does not get the new one. */
+/** Returns the time of a backup that has both hosts, unless another user could have written it. */
+export function completeSince(file: string): string | undefined {
+  const backup = lstatSync(file, { throwIfNoEntry: false })?.uid === process.geteuid?.() ? readBackup(file) : undefined;
+  return backup?.ok && backup.value.images.length === 2 ? backup.value.time : undefined;
+}
+
+/** An earlier backup stays until the new one is on the disk, and beside it if only it has the peer. Its owner does not get the new one. */
 export function writeBackup(file: string, backup: Backup): Result<void> {
   try {
     const named = lstatSync(file, { throwIfNoEntry: false });
@@ -130,6 +136,7 @@ export function writeBackup(file: string, backup: Backup): Result<void> {
       const temporary = `${path}.${process.pid}.new`;
       try {
         createDurably(temporary, gzipSync(JSON.stringify({ format: 'pairbeat-backup', ...backup })), 0o600);
+        if (!backup.images[1] && completeSince(path)) renameDurably(path, `${path}.complete`);
         renameDurably(temporary, path);
       } finally {
         removeDurably(temporary);

@@ -16,9 +16,10 @@ import { updateBootUnit } from '../files/start-order.ts';
 import { HostChanges } from '../init/host-changes.ts';
 import { readRecord, textAt, writeRecord } from '../init/record.ts';
 import { daemonUnit, type RunProgram, readUnit, runEach } from '../init/systemd.ts';
+import { keptPaths } from '../replace/new-host.ts';
 import type { NodeStep } from '../runner/node-steps.ts';
 import { encode, readFiles, withDirective } from '../witness/witness-files.ts';
-import { explained, type Image, type Places, writeImage } from './image.ts';
+import { explained, type Image, type Places, withInstalled, writeImage } from './image.ts';
 
 export interface FreshHostFacts {
   /** The files of a configuration, unless it is that of a restore whose daemon has never run. */
@@ -31,6 +32,8 @@ export interface FreshHostFacts {
 
 export interface RestoredFiles {
   readonly image: Image;
+  /** That of the step `clear`. */
+  readonly stamp: string;
   /** It replaces the image's own. */
   readonly haCf: string | undefined;
   readonly uuids: readonly string[];
@@ -74,10 +77,10 @@ export function freshHostSteps(places: Places, run: RunProgram): FreshHostSteps 
       const existing = isBegun ? [] : new HostChanges(places, run).existing();
       return success({ existing, isBegun, started: textAt(marker) || undefined, copied: copiedDigests(places, paths) });
     },
-    async restoreFiles({ image, haCf, uuids, state, isStandby, blocks }) {
+    async restoreFiles({ image, stamp, haCf, uuids, state, isStandby, blocks }) {
       makeDirectoryDurably(stateDir, 0o755);
       replaceDurably(marker, '', 0o600);
-      const files = explained(node, () => writeImage(places, image));
+      const files = explained(node, () => writeImage(places, withInstalled(image, keptPaths(places, stamp)[0])));
       const saved = files.ok ? readFiles(haDir) : files;
       if (!saved.ok) return saved;
       const line = uuids.length > 0 ? `replaced_uuids ${uuids.join(',')}` : undefined;

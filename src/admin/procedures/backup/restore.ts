@@ -3,6 +3,7 @@
  * of the old hosts. It keeps no record: a repeated run begins anew, unless the hosts show that a daemon may have started.
  */
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { parseCib, printCib } from '../../../core/cib/xml.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
@@ -27,7 +28,8 @@ import { restoreStep as restoreWeb } from '../web/lifecycle.ts';
 import type { Backup } from './backup-file.ts';
 import type { FreshHostSteps } from './fresh-host.ts';
 import type { Image } from './image.ts';
-import { type RestoredCib, restoredCib } from './restored-cib.ts';
+import { missingFiles } from './missing-files.ts';
+import { type RestoredCib, restoredCib, startingOn } from './restored-cib.ts';
 
 export interface RestoreRequest {
   readonly backup: Backup;
@@ -89,12 +91,11 @@ async function checkAddressesFree({ addresses }: Backup): Promise<Result<unknown
 
 async function check(request: RestoreRequest, onBoth: OnBoth): Promise<Result<{ readonly plan: RestorePlan }>> {
   const { backup, images, login } = request;
-  const parsed = backup.cib === undefined ? undefined : parseCib(backup.cib);
-  const restored = parsed?.ok ? restoredCib(parsed.value.cib) : parsed;
-  if (restored?.ok === false) return restored;
   const paths = Object.keys(backup.copied);
   const facts = await onBoth(({ steps }, side) => steps.examine({ image: images[side], paths }));
-  const surveys = facts.ok ? await onBoth(({ steps }) => steps.survey(backup.needs)) : facts;
+  const surveys = facts.ok
+    ? await onBoth(({ steps }, side) => steps.survey({ ...backup.needs, devices: images[side].devices }))
+    : facts;
   const networks = surveys.ok ? await onBoth((host) => host.networks()) : surveys;
   if (!facts.ok || !surveys.ok || !networks.ok) return networks as Result<never>;
   const { name } = surveys.value[1];
@@ -117,16 +118,28 @@ async function check(request: RestoreRequest, onBoth: OnBoth): Promise<Result<{ 
   const moved = successions.find(isMoved);
   if (moved !== undefined) return failure('restore-address-missing', { address: moved.former });
   const blocks = await onBoth(({ steps }, side) =>
-    steps.findBlocks({ links: incomingOn(sideOf(side), successions, backup.needs.devices, backup.udpport) }),
+    steps.findBlocks({ links: incomingOn(sideOf(side), successions, images[side].devices, backup.udpport) }),
   );
   if (!blocks.ok) return blocks;
   const haCfs = images.map(({ node }) => (backup.images.some((one) => one?.node === node) ? undefined : haCf));
-  const notes = paths.flatMap((path) => {
-    const [here, there] = facts.value.map(({ copied }) => copied[path]);
-    if (here !== there)
-      return `${path} differs between the hosts, so it is not copied until you choose with "pairbeat files keep NODE".`;
-    return here === backup.copied[path] ? [] : `${path} is not as it was at the backup, which lacks its content.`;
-  });
+  const notes = missingFiles(
+    backup,
+    images.map(({ node }, side) => [node, facts.value[side]!.copied]),
+  );
+  const [first, other] = [true, false].map(
+    (isIntact) =>
+      images.find((_, side) => isDeepStrictEqual(facts.value[side]!.copied, backup.copied) === isIntact)?.node,
+  );
+  const isMoving = first !== undefined && other !== undefined && !isStarted;
+  if (isMoving)
+    notes.push(
+      `Only ${first} has all copied paths, so it becomes the first host of each service without a stronger preference.`,
+    );
+  const parsed = backup.cib === undefined ? undefined : parseCib(backup.cib);
+  const restored = parsed?.ok
+    ? restoredCib(isMoving ? startingOn(parsed.value.cib, first, other) : parsed.value.cib)
+    : parsed;
+  if (restored?.ok === false) return restored;
   return success({ plan: { ...request, restored: restored?.value, isStarted, haCfs, blocks: blocks.value, notes } });
 }
 
@@ -137,12 +150,12 @@ function preparingSteps(plan: RestorePlan, onBoth: OnBoth): TaskStep[] {
     ...(restored && { 'crm/cib.xml': printCib(restored.cib) }),
     ...(restored?.constraints && { [constraintsFile]: restored.constraints }),
   };
-  const common = { uuids, state, isStandby: backup.replicated.length > 0 };
+  const common = { stamp: timeStamp(), uuids, state, isStandby: backup.replicated.length > 0 };
   const firewalls = [...new Set(blocks.flat().map(({ firewall }) => firewall))].join(' and ');
   return [
     {
       title: `Stop and disable ${['heartbeat.service', ...needs.units].join(', ')} on both hosts, and set aside any files in /etc/ha.d`,
-      perform: () => onBoth(({ steps }) => steps.clear({ needs, stamp: timeStamp() })),
+      perform: () => onBoth(({ steps }) => steps.clear({ needs, stamp: common.stamp })),
     },
     {
       title: `Write the configuration, keys and settings${firewalls && `, and open the cluster's port in ${firewalls}`}`,
@@ -176,15 +189,22 @@ function stepsOf(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): TaskS
       const started = await onBoth(({ steps }) => steps.start({}));
       const met = started.ok ? await waitFor(context, 2 * settleMs, () => checkOnline(pair)) : started;
       if (!met.ok) return met;
-      await waitFor(context, 2 * settleMs, () => checkServing(context));
-      const servers = await onBoth(({ steps }, side) => steps.startServers({ units: serversOf(side) }));
-      return success(servers.ok || warn(servers.problem));
+      return success(await waitFor(context, 2 * settleMs, () => checkServing(context)));
+    },
+  };
+  const startServers: TaskStep = {
+    title: `Start ${[...new Set([...serversOf(0), ...serversOf(1)])].join(' and ')}`,
+    worksWithoutPeer: true,
+    async perform() {
+      const started = await onBoth(({ steps }, side) => steps.startServers({ units: serversOf(side) }));
+      return success(started.ok || warn(started.problem));
     },
   };
   return [
     ...[...(isStarted ? [] : preparingSteps(plan, onBoth)), start].map((step) => ({ ...step, worksWithoutPeer: true })),
     ...(backup.witness === 'etcd' ? [renewWitnessStep(context)] : []),
     ...(hasPage ? [{ ...restoreWeb(context, backup.nodes[1]), title: 'Start the web page on both hosts' }] : []),
+    ...(serversOf(0).length + serversOf(1).length > 0 ? [startServers] : []),
   ].map((step) => ({ ...step, isIrreversible: true }) as TaskStep);
 }
 
@@ -208,6 +228,9 @@ function describe({ backup, images, restored, isStarted, notes }: RestorePlan): 
     ...(omitted.length > 0 ? [`The backup has no data, so these resources are left out: ${omitted.join(', ')}.`] : []),
     ...(stopped.length > 0 ? [`These stay stopped until you have restored their data: ${stopped.join(', ')}.`] : []),
     ...notes,
+    ...(notes.length > 0
+      ? ['If you continue, the services start with the files that the hosts have now, and may write new data.']
+      : []),
   ];
   return { lines, data: { nodes, time: backup.time, omitted, stopped } };
 }
@@ -239,10 +262,11 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
     'The pair is restored. "pairbeat status" shows its state, and "pairbeat drill" tests it.',
     ...(status.ok && status.value.fencing?.devices.length ? ['The fence devices must control the new machines.'] : []),
     ...notes,
+    ...(notes.length > 0 ? ['Stop a service before you restore its data.'] : []),
     ...advice,
   ];
   const commands = advice.filter((line) => line.startsWith(' ')).map((line) => line.trim());
-  return { lines, data: { isComplete, commands } };
+  return { lines, data: { isComplete, isServing: checks[0]!.ok, commands } };
 }
 
 export const restoreTask = (withHosts: Both<WithHost>): Task<RestoreRequest, RestorePlan> => ({

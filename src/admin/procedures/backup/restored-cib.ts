@@ -36,6 +36,20 @@ function constraintsText(saved: Cib, restored: Cib, lost: readonly LostData[]): 
   return lost.reduce((xml, { ids, clone }) => xml.replaceAll(`"${clone}"`, `"${ids[0]}-clone"`), section);
 }
 
+/** Moves the preferences with the score 1, by which Pairbeat names the host that has a service's files, to `first`. */
+export function startingOn(cib: Cib, first: string, other: string): Cib {
+  const all = cib.configuration.constraints;
+  const moved = all.flatMap((one) =>
+    one.kind === 'location' && one.score === '1' && one.node === other ? (one.resource ?? []) : [],
+  );
+  const constraints = all.map((one) =>
+    one.kind === 'location' && moved.includes(one.resource ?? '') && /^[01]$/.test(one.score ?? '')
+      ? { ...one, node: one.score === '1' ? first : other }
+      : one,
+  );
+  return { ...cib, configuration: { ...cib.configuration, constraints } };
+}
+
 export function restoredCib(saved: Cib): Result<RestoredCib> {
   const primitives = allPrimitives(saved.configuration.resources);
   const addresses = primitives.filter(isAddress).map(({ id }) => id);

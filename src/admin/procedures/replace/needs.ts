@@ -35,6 +35,10 @@ const linkTargets = (haDir: string): string[] =>
     .filter(existsSync)
     .map((link) => realpathSync(link));
 
+export const castDevicesOf = (links: Configuration['links']): string[] => [
+  ...new Set(links.flatMap(({ kind, device }) => (/^[bm]cast/.test(kind) ? device : []))),
+];
+
 export async function listNeeds(
   run: RunProgram,
   haDir: string,
@@ -74,7 +78,7 @@ export async function listNeeds(
     triggers: triggers.value.flatMap(({ id, isEnabled }) => (isEnabled ? [] : id)),
     files,
     projects: managed.flatMap(({ id }) => generated('/etc/systemd/system', id) ?? []),
-    devices: [...new Set(links.flatMap(({ kind, device }) => (/^[bm]cast/.test(kind) ? device : [])))],
+    devices: castDevicesOf(links),
   });
 }
 

@@ -3,7 +3,7 @@ import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib, Constraint } from '../../../core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
-import { parseScore } from '../../../core/cib/values.ts';
+import { parseBoolean, parseScore } from '../../../core/cib/values.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import { isChanging } from '../../drill/plan.ts';
@@ -54,7 +54,14 @@ function neededBy(constraint: Constraint, isOwn: (id: string | undefined) => boo
   if (constraint.kind === 'order')
     return isOwn(constraint.then) ? [constraint.first ?? ''] : inSets.slice(0, Math.max(0, inSets.findIndex(isOwn)));
   const isTogether = constraint.kind === 'colocation' && (parseScore(constraint.score) ?? 0) > 0;
-  return isTogether && isOwn(constraint.dependent) ? [constraint.primary ?? ''] : [];
+  if (!isTogether) return [];
+  if (isOwn(constraint.dependent)) return [constraint.primary ?? ''];
+  // A member follows the earlier ones of a sequential set, and all later sets.
+  const [own, ...later] = constraint.sets.filter((_, at, sets) =>
+    sets.slice(0, at + 1).some(({ members }) => members.some(isOwn)),
+  );
+  const earlier = parseBoolean(own?.sequential) === false ? [] : own?.members.slice(0, own.members.findIndex(isOwn));
+  return [...(earlier ?? []), ...later.flatMap(({ members }) => members)];
 }
 
 /** Returns the primitives that a primitive follows, through groups, orders and colocations. */

@@ -96,12 +96,12 @@ async function readUnits(): Promise<Result<Units>> {
   return success({ web: stateOf(web.value), serve: stateOf(serve.value), hasDropIn: existsSync(dropInPath) });
 }
 
-async function readSettings(haDir: string, units: Units): Promise<Pick<WebSurvey, 'options' | 'obstacle'>> {
+export async function readSettings(haDir: string, units: Units): Promise<Pick<WebSurvey, 'options' | 'obstacle'>> {
   const [web = new Map(), serve = new Map()] = await showUnits([unitNames.web, unitNames.serve]);
   const own = environmentOf(new Map([['EnvironmentFiles', [webPath('environment')]]]));
-  const isServe = isInUse(units.serve) && !isInUse(units.web);
+  const listen = own['PAIRBEAT_LISTEN'];
+  const isServe = listen === undefined && isInUse(units.serve) && !isInUse(units.web);
   const ofUnit = commandsOf(isServe ? serve : web, 'ExecStart')[0]?.args ?? [];
-  const listen = isServe ? undefined : own['PAIRBEAT_LISTEN'];
   const options = readOptions(
     listen === undefined ? ofUnit : ['--listen', listen, ...splitWords(own['PAIRBEAT_WEB_OPTIONS'] ?? '')],
   );

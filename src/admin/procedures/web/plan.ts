@@ -60,8 +60,10 @@ const leafOf = (chain: string): string => new X509Certificate(chain).toString();
 const inNetworkOf = (own: readonly DeviceAddress[], hint = ''): DeviceAddress | undefined =>
   own.find(({ ip }) => ip === hint) ?? own.find(({ ip, prefix }) => contains(`${ip}/${prefix}`, hint));
 
-export const isOnNetwork = ({ units, options }: WebSurvey): boolean =>
-  (isInUse(units.web) || isInUse(units.serve)) && !/^(localhost$|127\.|::1$)/.test(endpointOf(options).address);
+/** With the page's own settings, `options` say nothing about pairbeat-serve. */
+export const isOnNetwork = ({ units, options, files }: WebSurvey): boolean =>
+  (isInUse(units.web) || (isInUse(units.serve) && !files[webFiles.environment])) &&
+  !/^(localhost$|127\.|::1$)/.test(endpointOf(options).address);
 
 export function siteOf(
   survey: WebSurvey,

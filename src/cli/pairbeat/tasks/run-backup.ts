@@ -8,7 +8,7 @@ import { attemptOn } from '../../../admin/procedures/runner/node-steps.ts';
 import { runTask } from '../../../admin/procedures/runner/run-task.ts';
 import { failure, success } from '../../../core/base/result.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
-import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { conditionCodes } from '../../../protocol/exit-codes.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { askSecret } from '../../common/secret-prompt.ts';
 import { dialogueOf } from '../dialogue.ts';
@@ -46,5 +46,6 @@ export async function runRestore(call: TaskCall<{ readonly peer?: string }>): Pr
     Promise.all([here.close(), there.close()]),
   );
   const exitCode = printResult(call, result, undefined, 'The changes so far stay. Repeat the command to continue.');
-  return result.ok && Reflect.get(result.value.data, 'isComplete') === false ? exitCodes.degraded : exitCode;
+  if (!result.ok || Reflect.get(result.value.data, 'isComplete') !== false) return exitCode;
+  return conditionCodes[Reflect.get(result.value.data, 'isServing') ? 'degraded' : 'down'];
 }

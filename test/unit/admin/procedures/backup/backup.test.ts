@@ -1,15 +1,19 @@
+import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, it, vi } from 'vitest';
-import { type Backup, readBackup } from '../../../../../src/admin/procedures/backup/backup-file.ts';
+import { type Backup, readBackup, writeBackup } from '../../../../../src/admin/procedures/backup/backup-file.ts';
 import { freshHostSteps } from '../../../../../src/admin/procedures/backup/fresh-host.ts';
-import { savedTree } from '../../../../../src/admin/procedures/backup/image.ts';
+import { readImage, savedTree } from '../../../../../src/admin/procedures/backup/image.ts';
 import { makeBackup } from '../../../../../src/admin/procedures/backup/make-backup.ts';
-import { requestFor } from '../../../../../src/admin/procedures/backup/restore.ts';
+import { requestFor, restoreTask } from '../../../../../src/admin/procedures/backup/restore.ts';
+import type { WithHost } from '../../../../../src/admin/procedures/replace/login.ts';
 import { type Result, success } from '../../../../../src/core/base/result.ts';
+import { emptyCibText } from '../../../../../src/core/cib/empty.ts';
 import { nextGeneration } from '../../../../../src/io/files/node-identity.ts';
+import { digestOfEntries } from '../../../../../src/io/kept-files/read-tree.ts';
 import { projectRoot } from '../../../../support/project-root.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 
@@ -54,7 +58,7 @@ it('restores the choices, but neither the identity nor the promises of the old h
   expect(addresses).toEqual(['127.0.0.120']);
   const fresh = hostWith({});
   const steps = freshHostSteps(fresh, async () => success('ActiveState=inactive'));
-  const files = { image: images[0], haCf: undefined, uuids, state: {}, isStandby: false, blocks: [] };
+  const files = { image: images[0], stamp: '', haCf: undefined, uuids, state: {}, isStandby: false, blocks: [] };
   for (let round = 0; round < 2; round += 1) must(await steps.restoreFiles(files));
   expect(fs.readdirSync(fresh.stateDir)).toEqual(['accepted-ports', 'restoring', 'unit-guard.json']);
   expect(fs.statSync(join(fresh.haDir, 'authkeys')).mode & 0o777).toBe(0o600);
@@ -71,6 +75,82 @@ it("gives a peer that the backup lacks the other host's files without its name, 
   expect([images[0].node, login]).toEqual(['node2', hostname().toLowerCase()]);
   expect(images[0].trees['ha.d']!.map(({ name }) => name)).toEqual(['', 'authkeys', 'ha.cf', 'haresources']);
   expect(codeOf(requestFor(backup, 'third', undefined))).toBe('restore-other-name');
+});
+
+it('restores /etc/default/heartbeat and edited files, but keeps the files of later packages', async () => {
+  const old = hostWith({
+    'default/heartbeat': 'PAIRBEAT_LISTEN=:1',
+    'ha.d/shellfuncs': 'old',
+    'ha.d/script': 'edited',
+    'ha.d/gone': 'old',
+  });
+  const digest = createHash('md5').update('old').digest('hex');
+  const conffiles = ['shellfuncs', 'script', 'gone'].map((name) => ` ${old.haDir}/${name} ${digest}\n`).join('');
+  const run = async ([program]: readonly string[]) => success(program === 'dpkg-query' ? conffiles : '');
+  const image = must(await readImage(old, run));
+  const fresh = hostWith({
+    'default/other': '',
+    'ha.d.before-replace-1/shellfuncs': 'new',
+    'ha.d.before-replace-1/script': 'new',
+  });
+  const files = { image, stamp: '1', haCf: undefined, uuids: [], state: {}, isStandby: false, blocks: [] };
+  must(await freshHostSteps(fresh, run).restoreFiles(files));
+  const texts = ['../default/heartbeat', 'shellfuncs', 'script', 'gone'].map((name) =>
+    fs.readFileSync(join(fresh.haDir, name), 'utf8'),
+  );
+  expect(texts).toEqual(['PAIRBEAT_LISTEN=:1', 'new', 'edited', 'old']);
+});
+
+it('keeps a backup of both hosts beside those that lack the peer, and says how old it is', async () => {
+  const host = await savedHost();
+  const saved = must(readBackup(host.file));
+  must(writeBackup(host.file, { ...saved, images: [saved.images[0], saved.images[0]] }));
+  for (let round = 0; round < 2; round += 1)
+    expect(must(await makeBackup(host, host.file, vi.fn())).lines.join()).toContain(
+      `backup.complete has both hosts as they were at ${saved.time}`,
+    );
+  expect(must(readBackup(`${host.file}.complete`)).images).toHaveLength(2);
+});
+
+it("plans with each host's own devices, names the missing files, and starts pairbeat-serve after the page", async () => {
+  const saved = must(readBackup((await savedHost()).file));
+  const imageOf = async (node: string, device: string) => {
+    const files = {
+      'ha.d/ha.cf': `bcast ${device}\nnode node1 node2\n`,
+      'ha.d/nodeinfo': node,
+      'ha.d/authkeys': 'auth 1\n1 sha256 only-for-this-test-0123456789abcdef\n',
+      'ha.d/haresources': 'node1 127.0.0.120/8\n',
+      'ha.d/web.env': '',
+      'state/data-folders.json': `[{"folder":"/srv/${node}","file":"/srv/${node}/db","unit":"app"}]`,
+      'state/compared.json': '{"resources":{},"ignored":["/opt/own","User"]}',
+    };
+    const image = must(await readImage({ ...hostWith(files), node }, async () => success('')));
+    return { ...image, host: node, enabled: ['pairbeat-web.service', 'pairbeat-serve.service'] };
+  };
+  const images = [await imageOf('node1', 'eth7'), await imageOf('node2', 'ens8')] as const;
+  const backup = { ...saved, images, cib: emptyCibText, haCf: '', addresses: [], copied: { '/etc/app': 'saved' } };
+  const withHost = (name: string, device: string, digest: string): WithHost => {
+    const steps = {
+      examine: async () => success({ existing: [], copied: { '/etc/app': digest } }),
+      survey: async ({ devices }: Backup['needs']) =>
+        success({ name, missing: devices.join() === device ? [] : [device] }),
+      findBlocks: async () => success([]),
+    };
+    return (_, use) => use({ steps, networks: async () => success({ name, addresses: [], routes: [] }) } as never);
+  };
+  const task = restoreTask([withHost('node1', 'eth7', digestOfEntries([])), withHost('node2', 'ens8', 'saved')]);
+  const checked = must(await task.check(must(requestFor(backup, 'node1', undefined)), {} as never));
+  if (!('plan' in checked)) return expect.fail();
+  const text = task.describe(checked.plan).lines.join('\n');
+  for (const part of [
+    '/etc/app is missing on node1.',
+    'node2 had in /srv/node2.',
+    'of node1: /opt/own.',
+    'Only node2 has all',
+  ])
+    expect(text).toContain(part);
+  const titles = task.steps(checked.plan, {} as never).map(({ title }) => title);
+  expect(titles.slice(-2)).toEqual(['Start the web page on both hosts', 'Start pairbeat-serve.service']);
 });
 
 const edited =

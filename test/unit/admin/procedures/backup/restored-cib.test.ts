@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { restoredCib } from '../../../../../src/admin/procedures/backup/restored-cib.ts';
+import { restoredCib, startingOn } from '../../../../../src/admin/procedures/backup/restored-cib.ts';
 import { emptyCibText } from '../../../../../src/core/cib/empty.ts';
 import { printCib } from '../../../../../src/core/cib/xml.ts';
 import { inShell } from '../resources/fake-pair.ts';
@@ -63,6 +63,27 @@ order service-after-www Mandatory: www-clone:promote service:start
   expect(shown).not.toMatch(/Volume/);
   expect(stopped).toEqual(['nginx']);
   expect(commands).toEqual([`pairbeat add volume /var/www ${options} --with service`]);
+});
+
+it.each([
+  ['app address data-clone:Promoted', ['app']],
+  ['( app other ) data-clone:Promoted', ['app', 'other']],
+  ['data-clone:Promoted app other', []],
+])('stops the resources that follow a volume in the sets of the colocation %s', async (sets, expected) => {
+  const { stopped } = await restore(`
+primitive data ocf:pairbeat:Volume params directory="/srv" disks="node1=/dev/sdb node2=/dev/sdb"
+clone data-clone data meta promotable=true
+primitive app systemd:app
+primitive other systemd:other
+colocation c inf: ${sets}
+`);
+  expect(stopped.filter((id) => id !== 'nginx')).toEqual(expected);
+});
+
+it("makes another host the first one, but keeps the administrator's preferences", async () => {
+  const locations = 'location a service 1: node1\nlocation b service 0: node2\nlocation c nginx 50: node1\n';
+  const { constraints } = startingOn((await restore(locations)).cib, 'node2', 'node1').configuration;
+  expect(constraints).toMatchObject([{ node: 'node2' }, { node: 'node1' }, { node: 'node1' }]);
 });
 
 it('keeps the replicated data of another agent stopped', async () => {
