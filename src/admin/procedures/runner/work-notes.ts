@@ -1,6 +1,6 @@
 /** Tells both daemons of a run (`daemon/alerts/planned-work.ts`). A note that does not arrive costs only some mails. */
-import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../../../client/connection.ts';
+import { withinMs } from '../../../io/system/within.ts';
 import { type WorkNote, workRenewalMs } from '../../../protocol/planned-work.ts';
 import type { NodeStep, StepTable } from './node-steps.ts';
 import type { RunningPair } from './running-pair.ts';
@@ -54,7 +54,7 @@ export class WorkNotes {
   /** The notes go in sequence, so that a renewal cannot overtake the end. */
   #sendDue(): Promise<unknown> {
     this.#sending = this.#sending.then(() => Promise.all(this.#pair.nodes.map((node) => this.#send(node))));
-    return Promise.race([this.#sending, delay(waitMs, undefined, { ref: false })]);
+    return withinMs(waitMs, this.#sending);
   }
 
   async #send(node: string): Promise<void> {
