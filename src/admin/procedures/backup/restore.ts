@@ -180,7 +180,9 @@ function preparingSteps(plan: RestorePlan, onBoth: OnBoth): TaskStep[] {
 function stepsOf(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): TaskStep[] {
   const { backup, images, isStarted } = plan;
   const { pair, warn } = context;
-  const hasPage = backup.cib !== undefined && images[0].trees['ha.d']!.some(({ name }) => name === 'web.env');
+  const isPageOn = images.some(({ enabled }) => enabled.some((unit) => unit.includes('web')));
+  const hasPage =
+    backup.cib !== undefined && isPageOn && images[0].trees['ha.d']!.some(({ name }) => name === 'web.env');
   // The page's own step also opens its port, which it does only for a page that is not running.
   const serversOf = (side: 0 | 1): string[] => images[side].enabled.filter((unit) => !hasPage || !unit.includes('web'));
   const start: TaskStep = {
