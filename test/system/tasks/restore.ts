@@ -115,6 +115,7 @@ function story(site: Site, node1: Host, node2: Host): Story {
         },
         async inspect() {
           await isServed(`http://${serviceAddress}:8081/`);
+          assert.doesNotMatch(mails.join(), /without a result/);
           assert.deepEqual((await site.both((host) => runningOn(host, ['shop']))).flat(), []);
           assert.ok(!site.hosts.some((host) => host.hasAddress(databaseAddress)), 'The empty database is served.');
         },

@@ -41,7 +41,8 @@ export async function runRestore(call: TaskCall<{ readonly peer?: string }>): Pr
   const [here, there] = [keptLogin(terminal), keptLogin({ ...terminal, askPassword })];
   const [{ node }, peer] = request.value.images;
   const noRecords = { read: () => success(undefined), write() {}, remove() {} };
-  const parts = taskPartsOf(call, [node, peer.node], noRecords);
+  // A restore empties the run directory, so it holds no lock, and the daemon would report it as a killed command.
+  const parts = { ...taskPartsOf(call, [node, peer.node], noRecords), work: undefined };
   const result = await runTask(restoreTask([here.withHost, there.withHost]), request.value, parts).finally(() =>
     Promise.all([here.close(), there.close()]),
   );
