@@ -25,7 +25,7 @@ const lateSeconds = 150;
 const versionsShown = 5;
 const journalMsMax = 60_000;
 
-function keptPaths({ directories }: Host): string[] | undefined {
+function keptPaths({ directories }: Pick<Host, 'directories'>): string[] | undefined {
   try {
     return records.pathsOf(records.readSets(directories));
   } catch {
@@ -34,7 +34,7 @@ function keptPaths({ directories }: Host): string[] | undefined {
 }
 
 /** Returns a test for the files about which this check reports, so that a copy under way is no difference. */
-export function keptFileTest(host: Host): (name: string) => boolean {
+export function keptFileTest(host: Pick<Host, 'directories'>): (name: string) => boolean {
   const paths = keptPaths(host) ?? [];
   const isKept = (name: string): boolean => paths.some((path) => isWithin(path, name));
   return (name) => isKept(name) && (!existsSync(name) || isKept(realpathSync.native(name)));

@@ -14,6 +14,8 @@ export interface Comparison {
   readonly doubts: Readonly<Record<string, string | undefined>>;
   /** The files about which the readiness checks already report. */
   readonly known: readonly string[];
+  /** The result outlasts a copy that is under way, and the check of the copies reports one that fails. */
+  readonly isCopied?: (path: string) => boolean;
 }
 
 const namesMax = 50;
@@ -33,13 +35,13 @@ function deviations({ control, passive }: Comparison): Observation[] {
   return starts.length > 0 ? starts : found;
 }
 
-const fileDeviations = ({ control, passive, known }: Comparison): FileDifference[] =>
+const fileDeviations = ({ control, passive, known, isCopied }: Comparison): FileDifference[] =>
   control.files && passive.files
     ? differingFiles(
         control.files,
         passive.files,
         passive.observations.every(({ isGood }) => isGood),
-      ).filter(({ path }) => !known.includes(path))
+      ).filter(({ path }) => !known.includes(path) && !isCopied?.(path))
     : [];
 
 function fileFinding(files: readonly FileDifference[], [active, passive]: Comparison['nodes']): RehearsalFinding[] {

@@ -2,6 +2,7 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { ReadinessFinding } from '../../../protocol/readiness.ts';
 import { outcomeOf, type RehearsedResource } from '../../../protocol/rehearsal.ts';
+import { keptFileTest } from '../../../readiness/host/files-check.ts';
 import { comparisonOf } from '../../../readiness/rehearsal/compared-files.ts';
 import type { Performance } from '../../../readiness/rehearsal/script.ts';
 import { judge } from '../../../readiness/rehearsal/verdict.ts';
@@ -45,6 +46,7 @@ async function rehearseFrom(pair: RunningPair, nodes: Both<string>, progress: Pr
   const planned = await pair.on(active, rehearsalSteps).plan({});
   if (!planned.ok) return planned;
   const { doubts, known, ...part } = planned.value;
+  const isCopied = keptFileTest(pair);
   const unjudged = (resource: string, reason: string): RehearsedResource => ({
     resource,
     node: passive,
@@ -75,7 +77,7 @@ async function rehearseFrom(pair: RunningPair, nodes: Both<string>, progress: Pr
       break;
     }
     performances.push(end.value.value);
-    const judged = control && judge({ control, passive: end.value.value, nodes, doubts, known });
+    const judged = control && judge({ control, passive: end.value.value, nodes, doubts, known, isCopied });
     resources = judged && first ? confirmed(resources, judged) : (judged ?? []);
   }
   const [control] = performances;

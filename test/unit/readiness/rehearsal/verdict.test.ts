@@ -108,6 +108,9 @@ describe('the verdict of a rehearsal', () => {
     });
     expect(outcomeOf(judged(having('a'), having('b')))).toBe('failed');
     expect(outcomeOf(judged(having('a'), having('b'), { known: ['/etc/app.conf'] }))).toBe('passed');
+    const isCopied = (path: string) => path === '/etc/app.conf';
+    expect(outcomeOf(judged(sound, having('new'), { isCopied }))).toBe('passed');
+    expect(outcomeOf(judged(sound, having('new')))).toBe('failed');
   });
 
   it('keeps a finding only if it is repeated, and counts varying results as no pass', () => {
