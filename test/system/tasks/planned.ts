@@ -88,9 +88,10 @@ await enterHosts(import.meta.url, { packages: [...basePackages, 'postgresql', 's
     },
     replace: {
       async 'a new host sends two mails'() {
-        await wipe(node2);
+        await node2.powerOff();
         await until('the loss is reported', () => /unprotected/.test(node1.read('/var/lib/heartbeat/verdict')));
-        await mailsOf(sink, async () => {}, 8000);
+        // The fence device would switch a host off that had booted earlier.
+        await mailsOf(sink, () => wipe(node2), 8000);
         assertOneEvent(await mailsOf(sink, () => pairbeat(node1, 'replace', 'node2', '--yes')), 'replace', 'node1');
       },
     },
