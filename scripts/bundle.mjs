@@ -65,6 +65,15 @@ const lazyBuiltIns = {
   },
 };
 
+/** Only `pairbeat import` prints these messages, and no single-file program has that command. */
+const withoutImportMessages = {
+  name: 'without-import-messages',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /\/messages\/import-keepalived\.ts$/ }, () => ({
+      contents: 'export const keepalivedImportMessages = {};',
+    })),
+};
+
 const precompiledSchemas = await precompiledSchemasPlugin();
 
 await bundlePrograms();
@@ -245,7 +254,7 @@ async function bundleSingle(name) {
     write: false,
     minifyWhitespace: true,
     minifySyntax: true,
-    plugins: [lazyBuiltIns, lazyExeca, precompiledSchemas],
+    plugins: [lazyBuiltIns, lazyExeca, precompiledSchemas, withoutImportMessages],
   });
   const source = `(function (exports, require, module, __filename) {${outputFiles[0].text}})\n`;
   writeFileSync(`${output}${name}.bundle.cjs`, `// ${createHash('sha256').update(source).digest('hex')}\n${source}`);
