@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { catalogue, describeLine, describe as describeProblem } from '../../../src/messages/catalogue.ts';
 import { explain } from '../../../src/protocol/explain.ts';
-import { sized } from '../../support/size.ts';
 
 const problem = { code: 'group-stop-failed', fields: { group: 'IPaddr::10.0.0.1', reason: 'exit code 1' } };
 
@@ -34,8 +33,7 @@ describe('explain', () => {
   });
 
   it('finds nearly every problem by its own line', () => {
-    const all = Object.values(catalogue).flatMap((words) => Object.keys(words));
-    const codes = all.filter((_code, index) => index % sized({ ci: 20, full: 5 }) === 0);
+    const codes = Object.values(catalogue).flatMap((words) => Object.keys(words));
     const filled = (code: string) => {
       const template = JSON.stringify(Object.values(catalogue).find((words) => Object.hasOwn(words, code))![code]);
       const fields = [...template.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => [name, `the.${name}`]);
