@@ -9,6 +9,7 @@ import { readCheckReport } from '../../core/checks/report.ts';
 import { sicknessOf } from '../../core/health/report.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { type Folders, settingsFile } from '../../io/kept-files/records.ts';
+import { withinMs } from '../../io/system/within.ts';
 import type { Operation, OperationResult } from '../../ports/agents.ts';
 import type { StepRequest } from '../../protocol/procedures.ts';
 import { unitOf } from '../requests/services.ts';
@@ -49,13 +50,11 @@ export class CopyAfterStop {
     )
       return deliver(false);
     const packed = brotliCompressSync(JSON.stringify({ peer: node().options.peer })).toString('base64');
-    const copied = performStep({ table: 'fileSyncAfterStop', step: 'copy', packed }).catch(() => {});
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<true>((resolve) => (timer = setTimeout(resolve, copyMsMax, true)));
-    void Promise.race([copied.then(() => false), late]).then((isLate) => {
-      clearTimeout(timer);
-      this.#isCopyLate ||= isLate;
-      void copied.then(() => (this.#isCopyLate = false));
+    const copy = performStep({ table: 'fileSyncAfterStop', step: 'copy', packed });
+    const ended = Promise.allSettled([copy]);
+    void withinMs(copyMsMax, ended).then((inTime) => {
+      this.#isCopyLate ||= inTime === undefined;
+      void ended.then(() => (this.#isCopyLate = false));
       deliver(true);
     });
   }
