@@ -90,9 +90,14 @@ export function reportDetour(context: StepContext, peer: TransportPeer): void {
   const { state, nowUs } = context;
   const { detour } = state;
   let isAnyLinkUp = false;
-  for (const { up } of peer.links.values()) isAnyLinkUp ||= up;
   // Just after first contact, the peer may reply on the detour before its links deliver anything.
-  const isSettled = detour.isReported || nowUs - peer.contactSinceUs >= peer.deadtimeMs * usPerMs;
+  let quietSinceUs = peer.contactSinceUs;
+  for (const { up, lastHeardUs } of peer.links.values()) {
+    isAnyLinkUp ||= up;
+    quietSinceUs = Math.max(quietSinceUs, lastHeardUs);
+  }
+  // Only a packet that arrives after the links' deadline shows a living peer. One that ends or restarts sends none.
+  const isSettled = detour.isReported || peer.detour.lastHeardUs - quietSinceUs >= peer.deadtimeMs * usPerMs;
   const alone = peer.heard === 'up' && !isAnyLinkUp && isSettled;
   if (alone === detour.isReported) return;
   detour.isReported = alone;

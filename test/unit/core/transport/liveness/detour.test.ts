@@ -111,6 +111,29 @@ describe('when no configured link works', () => {
   });
 });
 
+describe('the links are not reported as down while the peer is alive', () => {
+  it('if the last packet of a peer that then ends took the detour', () => {
+    const both = pair();
+    both.network = ({ link }) => (link === linkA ? [] : [100]);
+    both.run(ms(190));
+    both.pause('node2');
+    both.run(ms(1000));
+    expect(both.members.node1.state.peer?.detour.lastHeardUs).toBeGreaterThan(0);
+    expect(both.heard('node1', 'peerSilent')).toHaveLength(1);
+    expect(both.heard('node1', 'detour')).toEqual([]);
+  });
+
+  it('if a peer restarts within the deadtime, and its generation waits for a slow disk', () => {
+    const both = pair();
+    both.persistDelayUs.node1 = ms(500);
+    both.members.node2.state = createTransport(optionsFor('node2', { generation: 101, detour: true }));
+    tellAddress(both, 'node2');
+    both.start('node2').run(ms(2000));
+    expect(both.members.node1.state.peer).toMatchObject({ generation: 101, heard: 'up' });
+    expect(both.heard('node1', 'detour')).toEqual([]);
+  });
+});
+
 describe('an attacker on the detour', () => {
   /** Returns the requests that node1 sends while it receives nothing. */
   function questions(): { both: Pair; asked: Delivery[] } {
