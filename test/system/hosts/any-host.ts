@@ -11,6 +11,8 @@ export interface AnyHost extends EventEmitter {
   /** The address on eth0. */
   readonly address: string;
   readonly hasPower: boolean;
+  /** See cord.ts. */
+  hasCord: boolean;
   /** A host with its own kernel is still booting when this returns. */
   powerOn(): Promise<void>;
   powerOff(): Promise<void>;

@@ -46,6 +46,7 @@ export class Host extends EventEmitter {
   /** The address on eth0. */
   readonly address: string;
   readonly disk: Disk;
+  hasCord: boolean = true;
   readonly #plan: HostPlan;
   readonly #network: Network;
   #boot: Boot | undefined;
@@ -90,7 +91,7 @@ export class Host extends EventEmitter {
   /** Boots the host unless it has power, and returns when systemd answers. */
   powerOn(): Promise<void> {
     return this.#inOrder(async () => {
-      this.#hasPower = true;
+      this.#hasPower = this.hasCord;
       await this.#start();
     });
   }

@@ -56,6 +56,7 @@ export class KernelHost extends EventEmitter implements AnyHost {
   readonly address: string;
   /** The console of all boots, which has the kernel's log and the journal. Each line begins with the client's time. */
   readonly log: string[] = [];
+  hasCord: boolean = true;
   readonly #plan: KernelHostPlan;
   readonly #taps: readonly string[];
   readonly #connections = new Set<Socket>();
@@ -94,8 +95,8 @@ export class KernelHost extends EventEmitter implements AnyHost {
   /** Returns at once, as a power switch does. `booted` waits for the host. */
   powerOn(): Promise<void> {
     return this.#inOrder(async () => {
-      this.#hasPower = true;
-      if (this.#process === undefined) this.#start();
+      this.#hasPower = this.hasCord;
+      if (this.#hasPower && this.#process === undefined) this.#start();
     });
   }
 

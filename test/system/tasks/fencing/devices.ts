@@ -9,6 +9,8 @@ import {
   redfishMock,
   serveMock,
 } from '../../../support/fence-devices/mocks.ts';
+import type { AnyHost, AnySite } from '../../hosts/any-host.ts';
+import { must } from '../../hosts/commands.ts';
 import type { Host } from '../../hosts/host.ts';
 import { clientAddress } from '../../hosts/network.ts';
 import type { Site } from '../../hosts/site.ts';
@@ -30,8 +32,8 @@ export const devicePackages = [
 /** The configuration file of `ipmi_sim` cannot hold quotes or spaces. */
 export const ipmiPassword = 'Kx9-bmc&secret';
 export const bmcOf = ({ number }: Host): string => `192.168.122.20${number}`;
-export const redfishOf = ({ number }: Host): string => `${clientAddress}:844${number}`;
-const uuidOf = ({ number }: Pick<Host, 'number'>): string => `4c4c4544-0031-3510-8052-b4c04f4e333${number}`;
+export const redfishOf = ({ number }: AnyHost): string => `${clientAddress}:844${number}`;
+export const uuidOf = ({ number }: Pick<Host, 'number'>): string => `4c4c4544-0031-3510-8052-b4c04f4e333${number}`;
 const macOf = ({ number }: Pick<Host, 'number'>): string => `02:00:00:00:00:0${number}`;
 
 /** The hosts share the machine's /sys, so each boot covers /sys/class with a folder that has the host's own UUID. */
@@ -103,7 +105,10 @@ export async function startBmcs(site: Site, third: Host): Promise<void> {
   );
   for (const host of site.hosts) {
     third.write(`/etc/${host.name}.conf`, bmcConfiguration(host));
-    await third.must(['ip', 'address', 'add', `${bmcOf(host)}/24`, 'dev', 'eth0']);
+    const followCord = (): Promise<string> =>
+      third.must(['ip', 'address', host.hasCord ? 'add' : 'delete', `${bmcOf(host)}/24`, 'dev', 'eth0']);
+    await followCord();
+    host.on('cord', followCord);
     await third.must([
       'systemd-run',
       '-pStandardOutput=null',
@@ -171,7 +176,14 @@ export async function startLibvirt(site: Site, third: Host): Promise<void> {
   }
 }
 
-export async function startMocks(site: Site): Promise<void> {
+/** A request to a BMC without power gets no answer at all. */
+function followCordWithPort(host: AnyHost, port: number): void {
+  const table = `table ip bmc${host.number}`;
+  const drop = `${table} { chain input { type filter hook input priority 0; tcp dport ${port} drop; }; }\n`;
+  host.on('cord', () => must(['nft', '-f', '-'], { input: host.hasCord ? `delete ${table}\n` : drop }));
+}
+
+export async function startMocks(site: AnySite): Promise<void> {
   const machines = site.hosts.map(
     (host): MockMachine => ({
       name: `vm-${host.number}`,
@@ -182,5 +194,6 @@ export async function startMocks(site: Site): Promise<void> {
     }),
   );
   for (const [at, machine] of machines.entries()) await serveMock(redfishMock([machine]), clientAddress, 8441 + at);
+  for (const [at, host] of site.hosts.entries()) followCordWithPort(host, 8441 + at);
   await serveMock(proxmoxMock(machines), clientAddress, 8006);
 }
