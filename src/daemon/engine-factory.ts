@@ -11,6 +11,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
 import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
+import { trustsPhysicalPeer } from '../core/config/fencing/hypervisors.ts';
 import { isHeuristic } from '../core/config/fencing/no-proof.ts';
 import { sbdAgentTimeoutMs } from '../core/config/fencing/sbd.ts';
 import { isStorageDevice } from '../core/config/fencing/storage-fencing.ts';
@@ -19,6 +20,7 @@ import { tuningFor } from '../core/config/tuning.ts';
 import type { Engine } from '../core/engine.ts';
 import { leaseCapability } from '../core/lease/message.ts';
 import { createLease } from '../core/lease/state.ts';
+import { physicalCapability } from '../core/node/fencing/device-wait.ts';
 import { intentCapability } from '../core/node/fencing/intent-report.ts';
 import type { FencingSettings, OwnDeviceSettings } from '../core/node/fencing/settings.ts';
 import { configurationCapability } from '../core/node/membership/configuration-difference.ts';
@@ -53,6 +55,8 @@ export interface EngineInputs {
   readonly entropy: string;
   readonly wallSeconds: number;
   readonly loadAverage: string;
+  /** This host is known to be neither a virtual machine nor a container. */
+  readonly isPhysical?: boolean;
 }
 
 export function createEngine(configuration: Configuration, inputs: EngineInputs): Result<Engine> {
@@ -95,6 +99,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
       readinessCapability,
       sealedCapability,
       stepSerialCapability,
+      ...(inputs.isPhysical === true ? [physicalCapability] : []),
     ],
     wallSeconds: inputs.wallSeconds,
     loadAverage: inputs.loadAverage,
@@ -174,9 +179,10 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
  * stay out of the core.
  */
 function fencingSettings(
-  { fencing, tuning, crm, witness }: Configuration,
+  configuration: Configuration,
   before: readonly FenceDevice[] | undefined,
 ): FencingSettings | undefined {
+  const { fencing, tuning, crm, witness } = configuration;
   // If the CIB requires fencing or the pair has a witness, silence never permits a takeover, even without a device.
   const isRequested = fencing !== undefined || crm?.requiresFencing === true;
   if (!isRequested && witness === undefined) return undefined;
@@ -206,6 +212,7 @@ function fencingSettings(
     delayMs: tuning.fenceDelayMs,
     ...(tuning.fenceFixedDelayMs === undefined ? {} : { fixedDelayMs: tuning.fenceFixedDelayMs }),
     ...tuningFor('fencing', tuning),
+    ...(witness !== undefined && trustsPhysicalPeer(configuration) ? { trustsPhysicalPeer: true } : {}),
     probeIntervalMs: tuning.fenceProbeIntervalMs,
   };
 }

@@ -26,7 +26,7 @@ export interface WitnessReport {
   readonly certificateExpires?: string;
   /** Present if both nodes have a watchdog that can enforce the lease, even while address lifetimes do that. */
   readonly hasWatchdogs?: true;
-  /** The longest time that this node adds to `failoverMs` while a fence device is at work. Absent without such a wait. */
+  /** The longest time that a fence device at work adds to `failoverMs`. Absent if that applies to neither node. */
   readonly fenceWaitMs?: number;
   /** `active`: the witness is away, and the pair relies on its fence devices. `available`: it would do that. */
   readonly fallback?: 'available' | 'active';
@@ -46,6 +46,8 @@ export interface WitnessNodeReport {
   readonly whyUnenforced?: string;
   /** The longest time from the failure of this node until the other begins to start its resources. */
   readonly failoverMs?: number;
+  /** This node is a physical host, so `fenceWaitMs` does not apply to its failure. */
+  readonly skipsFenceWait?: true;
 }
 
 /** Returns whether the node would take over from its peer without a fence device, if it got the vote. */

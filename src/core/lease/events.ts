@@ -108,6 +108,8 @@ export interface LeaseFacts {
   readonly servesUnmanaged: boolean;
   readonly service: ServiceFacts;
   readonly devices: DeviceFitness;
+  /** This node would take over without waiting for its devices, because the peer is a physical host. */
+  readonly skipsDeviceWait?: boolean;
   /** This node has lost its carrier or its ping nodes, so the peer would serve the clients better. */
   readonly isCutOff: boolean;
   /** Absent while the configuration is unknown. */

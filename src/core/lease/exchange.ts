@@ -110,6 +110,7 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   if (isOffering(state)) flags.push('cedes');
   if (mayHoldCession(state)) flags.push('holdsCession');
   if (state.witness.problem !== undefined) flags.push('noWitness');
+  if (facts.skipsDeviceWait === true) flags.push('noWait');
   if (facts.servesUnmanaged) flags.push('unmanaged');
   if (facts.witness?.keepsState === true && state.witness.holder === 'peer') flags.push('outvoted');
   const { terms } = state.exchange;

@@ -27,6 +27,7 @@ const flags = [
   'deviceWorks',
   'witnessAway',
   'free',
+  'noWait',
 ] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
@@ -41,6 +42,7 @@ const flags = [
  * - `hasDevice`: the sender has fence devices on which the pair may fall back. `deviceWorks`: one of them answers.
  * - `witnessAway`: it has been without the witness for long enough to do that.
  * - `free`: it has done that, and needs no lease.
+ * - `noWait`: it would take over without waiting for its fence devices. Only the status uses that.
  */
 export type LeaseFlag = (typeof flags)[number];
 

@@ -5,6 +5,7 @@
 import { firstService } from '../config/resources/services.ts';
 import type { LeaseFacts } from '../lease/events.ts';
 import { deviceFitness } from './device-fitness.ts';
+import { skipsDeviceWait } from './fencing/device-wait.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { isKnownToRun, staysRunning } from './groups/maintenance.ts';
 import { isPeerUnresponsive } from './membership/unresponsive-peer.ts';
@@ -39,6 +40,7 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     servesUnmanaged: state.groups.some((group) => !group.isShared && isKnownToRun(group) && staysRunning(state, group)),
     service: serviceFacts(state),
     devices: deviceFitness(state),
+    skipsDeviceWait: skipsDeviceWait(state),
     isCutOff: hasLostClients(state, served),
     ...(options.awaitsCib === true ? {} : { resources: resourceFacts(state) }),
   };

@@ -49,6 +49,8 @@ export interface PeerState {
   departedUs?: Microseconds | undefined;
   /** The deadtime that the peer advertises, or 0 while it is unknown. */
   deadtimeMs: number;
+  /** The incarnation that has said that it runs on a physical host (fencing/device-wait.ts). */
+  physicalIncarnation?: string | undefined;
   /** The peer's status as Heartbeat names it, such as `up` or `active`. */
   status: string;
   /** The last accepted report, and when it was last received. */

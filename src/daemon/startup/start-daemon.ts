@@ -36,6 +36,7 @@ import { createNetwork } from '../../io/network.ts';
 import { createPing } from '../../io/ping/ping.ts';
 import { lastConfigured } from '../../io/planner/last-configured.ts';
 import { createPlanner } from '../../io/planner/planner.ts';
+import { isPhysicalHost } from '../../io/process/physical-host.ts';
 import { createClock } from '../../io/system/clock.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
 import { clearStaleSocket, prepareRunDirectory } from '../../io/system/listen.ts';
@@ -77,6 +78,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   // host of a running one.
   const free = await findRunningDaemon(directories.runDir);
   if (!free.ok) return free;
+  const isPhysical = isPhysicalHost();
   const clock = createClock();
   const secrets = new DaemonSecrets();
   secrets.learnConfiguration(options.configuration);
@@ -145,6 +147,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     entropy: randomBytes(32).toString('hex'),
     wallSeconds: clock.wallSeconds(),
     loadAverage: readLoadAverage(),
+    isPhysical: await isPhysical,
   });
   if (!engine.ok) return refuse(log, engine.problem);
   const network = createNetwork(configuration.links, {

@@ -12,7 +12,7 @@ import type { LeaseState } from '../../core/lease/state.ts';
 import type { LeaseTerms } from '../../core/lease/terms.ts';
 import { isActiveNode } from '../../core/lease/turn.ts';
 import { reliesOnDevices } from '../../core/lease/view.ts';
-import { deviceWaitMs } from '../../core/node/fencing/device-wait.ts';
+import { deviceWaitMs, skipsDeviceWait } from '../../core/node/fencing/device-wait.ts';
 import { leaseFacts } from '../../core/node/lease-facts.ts';
 import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
 import { describeLine } from '../../messages/catalogue.ts';
@@ -35,7 +35,8 @@ export function witnessReport(
   const holder = witness.holder === 'peer' ? peer : witness.vote && self;
   const cededBy = record.hasCeded ? self : record.holdsCession ? peer : undefined;
   const splitSurvivor = splitSurvivorOf(engine);
-  const fenceWaitMs = deviceWaitMs(node);
+  const [skipsForSelf, skipsForPeer] = [peerFlags?.includes('noWait') === true, skipsDeviceWait(node)];
+  const fenceWaitMs = skipsForSelf && skipsForPeer ? 0 : deviceWaitMs(node);
   return {
     ...(configuration && { kind: configuration.kind, addresses: configuration.addresses, name: configuration.name }),
     ...(reachable === undefined ? {} : { reachable }),
@@ -52,8 +53,12 @@ export function witnessReport(
       {
         ...nodeReport(engine, self, record.bound && (exchange.terms ?? 'ending'), reachable),
         ...(whyUnenforced && { whyUnenforced: describeLine(whyUnenforced) }),
+        ...(skipsForSelf && { skipsFenceWait: true }),
       },
-      nodeReport(engine, peer, record.peerTerms, peerFlags && !peerFlags.includes('noWitness')),
+      {
+        ...nodeReport(engine, peer, record.peerTerms, peerFlags && !peerFlags.includes('noWitness')),
+        ...(skipsForPeer && { skipsFenceWait: true }),
+      },
     ],
   };
 }

@@ -11,7 +11,7 @@ export function createDeviceWaitChecker(): Checker {
   return {
     effect(world, daemon, effect) {
       const { name, other } = daemon.machine;
-      if (isLog(effect, 'peer-lease-ended') && other.frozen && hasDeviceAtWork(daemon))
+      if (isLog(effect, 'peer-lease-ended') && other.frozen && !other.isPhysical && hasDeviceAtWork(daemon))
         world.violate('lease', `${name}: relies on the lease of ${other.name}, which a device is about to power off`);
     },
   };

@@ -66,7 +66,7 @@ export const hostKill: FaultKind<{ readonly nodes: readonly string[]; readonly r
 
 /** Freezes the whole machine, like a suspended virtual machine. */
 export const freeze = pause((machine) => {
-  if (!machine.powered || machine.frozen) return 'missed';
+  if (!machine.powered || machine.frozen || machine.isPhysical) return 'missed';
   machine.world.count('machine frozen');
   machine.freeze();
   return () => machine.thaw();

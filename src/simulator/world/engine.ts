@@ -9,6 +9,7 @@
 
 import type { CrmConfiguration } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
+import { physicalCapability } from '../../core/node/fencing/device-wait.ts';
 import type { FencingSettings } from '../../core/node/fencing/settings.ts';
 import type { NodeSettings } from '../../core/node/settings.ts';
 import type { TransportSettings } from '../../core/transport/settings.ts';
@@ -34,7 +35,7 @@ export function createEngine(machine: Machine, generation: number): Engine {
     hashes: world.hashes,
     // The real daemon passes random text, so that encryption never repeats a nonce. This text is unique but repeatable.
     entropy: `entropy of ${machine.name}, life ${++machine.daemonStarts}`,
-    capabilities,
+    capabilities: isAnnouncedPhysical(machine) ? [...capabilities, physicalCapability] : capabilities,
     wallSeconds: 1_700_000_000,
     loadAverage: '0.00 0.00 0.00 1/1 1',
   });
@@ -49,6 +50,8 @@ export function createEngine(machine: Machine, generation: number): Engine {
   );
   return { transport, node, lease: createLease() };
 }
+
+const isAnnouncedPhysical = ({ isPhysical, version }: Machine): boolean => isPhysical && version === 'present';
 
 /**
  * Builds the resource list of crm mode, in which each group is one resource. `call` names the agent and parameters with
@@ -85,7 +88,7 @@ export function transportSettings(files: Setup): TransportSettings {
   return { links, timing, messageFormat, hopfudge: 1, maxRexmitDelayMs: 250, detour };
 }
 
-function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings | undefined {
+function fencingSettings({ fencing, witness }: Setup, lines: FenceLines): FencingSettings | undefined {
   // `lines` describes the fence lines in this node's ha.cf, which a fault may edit. `devices` is their number, or
   // `undefined` if the file has none.
   if (fencing === undefined || lines.devices === undefined) return undefined;
@@ -97,7 +100,8 @@ function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings
     type: 'simulated',
     ...isNew,
   }));
-  const wait = fencing.fenceWaitMs === undefined ? {} : { fenceWaitMs: fencing.fenceWaitMs };
+  const unset = witness === undefined ? {} : ({ trustsPhysicalPeer: true } as const);
+  const wait = fencing.fenceWaitMs === undefined ? unset : { fenceWaitMs: fencing.fenceWaitMs };
   return { devices, action, timeoutMs, delayMs, waitForAll, probeIntervalMs, ...wait };
 }
 

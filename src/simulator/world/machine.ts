@@ -61,6 +61,8 @@ export class Machine {
   powered = false;
   /** Whether no process runs: the machine is suspended like a virtual machine, or all of our processes hang. */
   frozen = false;
+  /** A physical host is never suspended. Its daemon reads this when it starts. */
+  isPhysical: boolean;
   daemon: Daemon | undefined;
   /** The last daemon of this boot that has finished booting. While a daemon boots, this is its predecessor. */
   lastBooted: Daemon | undefined;
@@ -87,6 +89,7 @@ export class Machine {
     this.name = nodeNames[index]!;
     this.uuid = world.setup.uuids[index]!;
     this.files = world.setup;
+    this.isPhysical = world.setup.physical?.[index] === true;
     this.fenceLines = firstFenceLines(world.setup, this.name);
     this.version = world.setup.versions[index]!;
     this.streams = streamsOf(world.seed, this.name);
@@ -266,6 +269,7 @@ export class Machine {
 
   freeze(): void {
     if (!this.powered || this.frozen) return;
+    if (this.isPhysical) return this.hang();
     this.world.trace(this, 'fault', () => 'machine frozen');
     this.frozen = true;
     this.kernel.suspend();

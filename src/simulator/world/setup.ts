@@ -66,6 +66,8 @@ export interface Setup {
   readonly fencing: FenceSetup | undefined;
   /** The witness and the watchdog, if the pair has a witness. */
   readonly witness?: WitnessSetup;
+  /** Which machines are physical hosts. The others are guests, which can be paused. */
+  readonly physical?: readonly [boolean, boolean];
   /** The release that each node runs at the start. */
   readonly versions: readonly [Version, Version];
   readonly messageFormat: 'classic' | 'netstring';

@@ -23,8 +23,10 @@ export function withWitness(setup: Setup, seed: number): Setup {
       index,
     ),
   );
+  const hosts = new Draw(seed, 'physical hosts');
   return {
     ...setup,
+    ...(setup.fencing === undefined ? {} : { physical: [hosts.chance(0.3), hosts.chance(0.3)] as const }),
     ...(hasOnlyAddresses ? { groups } : {}),
     witness: {
       kind: draw.pick(['etcd', 'qnetd'] as const),

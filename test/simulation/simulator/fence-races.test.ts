@@ -1,5 +1,6 @@
 /** Tests a fence device against the end of a lease and against the peer's device, also beside release 1.1.0. */
 import { describe, expect, it } from 'vitest';
+import { witnessReport } from '../../../src/daemon/status/witness-report.ts';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
 import type { Checker } from '../../../src/simulator/checkers/checker.ts';
 import type { FenceSetup } from '../../../src/simulator/world/fence-devices.ts';
@@ -110,6 +111,31 @@ describe.each(modes)('in %s mode', (mode) => {
       pair.expectTakeover(45);
     });
 
+    it('if only the survivor is a physical host', () => {
+      const pair = new Pair(mode, { witness, fencing: device(20), physical: [false, true] });
+      pair.active.freeze();
+      pair.expectTakeover(25);
+    });
+
+    it('if it was a physical host before its last boot', () => {
+      const pair = new Pair(mode, { witness, fencing: device(20), physical: [true, true] });
+      pair.active.crash();
+      pair.active.isPhysical = false;
+      pair.active.powerOn();
+      expect(pair.pass(30).servers).toEqual(['node1']);
+      pair.active.freeze();
+      pair.expectTakeover(25);
+    });
+
+    it('if it became a guest while the survivor had no vote and did not hear it', () => {
+      const pair = new Pair(mode, { witness, fencing: device(15), physical: [true, true] });
+      pair.world.witness!.lostRequests[1] = 1;
+      pair.active.isPhysical = false;
+      pair.active.freeze();
+      pair.pass(60).world.witness!.lostRequests[1] = 0;
+      pair.expectTakeover(30);
+    });
+
     it('if it runs release 1.1.0', (context) => {
       skipWithoutEarlierCores(context);
       const pair = new Pair(mode, { witness, fencing: device(20), versions: ['1.1.0', 'present'] });
@@ -128,6 +154,45 @@ describe.each(modes)('in %s mode', (mode) => {
     pair.expectTakeover(seconds);
   });
 
+  describe('after the cord of a physical host is pulled, and its device hangs', () => {
+    function pulled(changes: Partial<Setup> = {}): Pair {
+      const pair = new Pair(mode, { witness, fencing: device(1), physical: [true, false], ...changes });
+      pair.world.fences.behaviour = { is: 'says nothing, does nothing', often: 1 };
+      pair.active.crash();
+      return pair;
+    }
+
+    it.each([
+      ['etcd', 12],
+      ['qnetd', 14],
+    ] as const)('the takeover begins at the end of the lease with %s', (kind, seconds) => {
+      const pair = pulled({ witness: { ...witness, kind } });
+      pair.expectTakeover(seconds);
+      expect(pair.fencers).toEqual(['node2']);
+    });
+
+    it('an explicit fence_wait still applies', () => {
+      const pair = pulled({ fencing: device(1, { fenceWaitMs: 30_000 }) });
+      expect(pair.pass(30).servers).toEqual([]);
+      pair.expectTakeover(5);
+    });
+
+    it('the wait applies if it runs the previous release', (context) => {
+      skipWithoutEarlierCores(context);
+      const pair = pulled({ versions: ['previous', 'present'] });
+      expect(pair.pass(40).servers).toEqual([]);
+      pair.expectTakeover(10);
+    });
+
+    it('the attempt ends when the host is back', () => {
+      const pair = pulled();
+      pair.expectTakeover(12);
+      pair.active.powerOn();
+      expect(pair.pass(5).standby.daemon!.engine.node.fencing.cancelled).toMatchObject({ device: 'fence0' });
+      expect(pair.pass(60).powered).toEqual(['node1', 'node2']);
+    });
+  });
+
   it.each<[string, Partial<Setup>]>([
     ['devices', { fencing: device(2) }],
     ['devices and a witness', { fencing: device(2), witness }],
@@ -144,6 +209,19 @@ describe.each(modes)('in %s mode', (mode) => {
     expect(pair.order(machine).pass(0.1).fencers).toEqual([machine.name]);
     expect(pair.pass(10).servers).toEqual([machine.name]);
   });
+});
+
+it.each([
+  [[true, true], undefined],
+  [[true, false], 45_000],
+  [[false, false], 45_000],
+] as const)('both nodes report the wait for each of the hosts (physical: %s)', (physical, fenceWaitMs) => {
+  const { world } = new Pair('haresources', { witness, fencing: device(1), physical });
+  for (const machine of world.machines) {
+    const report = witnessReport(machine.daemon!.engine, undefined, machine.clock())!;
+    const skips = nodeNames.map((node) => report.nodes.find(({ name }) => name === node)!.skipsFenceWait === true);
+    expect([report.fenceWaitMs, skips]).toEqual([fenceWaitMs, physical]);
+  }
 });
 
 it.each(['before', 'after'])('an order just %s a failed stop on the same node leaves one node', (when) => {

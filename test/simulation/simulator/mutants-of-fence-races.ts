@@ -3,6 +3,8 @@ import type { Mutant } from './mutant-list.ts';
 
 const folder = 'src/core/node/fencing';
 const intentTest = 'test/unit/core/node/fencing/intent.test.ts';
+const waitModelTest = 'test/unit/core/node/fencing/device-wait-model.test.ts';
+const waitRulesTest = 'test/unit/core/node/fencing/device-wait-rules.test.ts';
 const racesTest = 'test/simulation/simulator/fence-races.test.ts';
 
 const mutants: readonly Mutant[] = [
@@ -114,6 +116,42 @@ const mutants: readonly Mutant[] = [
     find: 'if (progress.waitedMs >= boundMs) return false;',
     replace: '',
     test: racesTest,
+  },
+  {
+    name: 'physical hosts: a guest is taken for one',
+    file: `${folder}/device-wait.ts`,
+    find: 'isPhysical ? incarnationOf(state) : undefined',
+    replace: 'incarnationOf(state)',
+    by: 'lease',
+    situation: 'witness: a slow device fences a suspended node',
+  },
+  {
+    name: 'physical hosts: the word of an earlier incarnation counts',
+    file: `${folder}/device-wait-rule.ts`,
+    find: 'peer.physicalIncarnation === peer.incarnation',
+    replace: 'peer.physicalIncarnation !== undefined',
+    test: waitModelTest,
+  },
+  {
+    name: 'physical hosts: their word counts after any silence',
+    file: `${folder}/device-wait-rule.ts`,
+    find: '&& peer.unheardMs <= trustMs',
+    replace: '',
+    test: waitModelTest,
+  },
+  {
+    name: 'physical hosts: their word overrides fence_wait and a hypervisor',
+    file: `${folder}/device-wait.ts`,
+    find: 'options.fencing?.trustsPhysicalPeer !== true ||',
+    replace: '',
+    test: waitRulesTest,
+  },
+  {
+    name: 'physical hosts: a dead BMC delays the takeover',
+    file: `${folder}/device-wait.ts`,
+    find: 'if (skipsDeviceWait(state)) return false;',
+    replace: '',
+    test: waitRulesTest,
   },
 ];
 

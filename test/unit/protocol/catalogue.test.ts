@@ -123,7 +123,7 @@ const otherHyphenatedWords = new Set(
     wrong-key-accepted
     wrong-result
     check-resize fence-peer new-minor new-resource read-dev-uuid resource-and-stonith resource-only split-brain
-    replace-disk volume-handler lvm-activate vdo-vol
+    replace-disk volume-handler lvm-activate vdo-vol systemd-detect-virt
   `
     .trim()
     .split(/\s+/),

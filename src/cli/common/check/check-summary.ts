@@ -18,6 +18,7 @@ import {
 } from '../../../core/config/check/witness-protection.ts';
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
+import { trustsPhysicalPeer } from '../../../core/config/fencing/hypervisors.ts';
 import { doubtClauses } from '../../../core/config/messages/watchdog-doubts.ts';
 import { clusterAddressPartOf } from '../../../core/config/resources/cluster-address.ts';
 import { trackingLines } from '../../../core/config/runtime/checks.ts';
@@ -82,8 +83,9 @@ function takeoverTimeText(configuration: Configuration): string {
   if (witness !== undefined && fencing !== undefined && configuredEnforcement(configuration).kind === 'none')
     return `after ${duration(timing.deadtimeMs)} of silence, with the vote of the witness, once the peer is fenced`;
   const awaitsDevice = (fencing?.devices.length ?? 0) > 0 && tuning.fenceWaitMs > 0;
+  const unless = trustsPhysicalPeer(configuration) ? ', unless that node is a physical host' : '';
   const later = awaitsDevice
-    ? `; up to ${duration(tuning.fenceWaitMs)} later while a fence device is still working`
+    ? `; up to ${duration(tuning.fenceWaitMs)} later while a fence device is still working${unless}`
     : '';
   if (witness !== undefined)
     return `at most ${duration(configuredFailoverMs(configuration, witness))} after a node fails, with the vote of the witness${later}`;

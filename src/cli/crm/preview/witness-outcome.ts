@@ -37,11 +37,12 @@ export function nodeDownOutcome(status: StatusReport, witness: WitnessReport, lo
     return { down: losses.map(({ id }) => id), lines: [...new Set(losses.map(({ reason }) => reason))] };
   const seconds = Math.ceil((node.failoverMs ?? 0) / 100) / 10;
   const wait = `until the lease of ${node.name} has ended, at most ${seconds} s after the failure`;
+  const otherwise = node.skipsFenceWait ? 'If that fails or is slow, it waits only' : 'If that fails, it waits';
   const lines = [
     hasDevice
-      ? `${survivor} has the deciding vote and fences ${node.name}.${isEnforced ? ` If that fails, it waits ${wait}.` : ''}`
+      ? `${survivor} has the deciding vote and fences ${node.name}.${isEnforced ? ` ${otherwise} ${wait}.` : ''}`
       : `${survivor} has the deciding vote, and waits ${wait}.`,
-    ...(hasDevice && isEnforced && witness.fenceWaitMs !== undefined
+    ...(hasDevice && isEnforced && witness.fenceWaitMs !== undefined && node.skipsFenceWait !== true
       ? [`A device that is still working delays that by up to ${witness.fenceWaitMs / 1000} s (fence_wait).`]
       : []),
     ...(hasDevice || isEnforced

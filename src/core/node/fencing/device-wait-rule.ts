@@ -13,3 +13,17 @@ export function mayDeviceStillConfirm(progress: DeviceProgress, boundMs: number)
   if (progress.waitedMs >= boundMs) return false;
   return progress.isAttempting || progress.attempts < progress.devices;
 }
+
+export interface PeerKnowledge {
+  /** The last incarnation of the peer that this daemon has heard. */
+  readonly incarnation: string;
+  /** The incarnation that has said that it runs on a physical host. */
+  readonly physicalIncarnation: string | undefined;
+  /** For how long the peer had been silent when this node, which had the vote by then, began to fence it. */
+  readonly unheardMs: number;
+}
+
+/** Returns whether the peer cannot be paused. After a silence of `trustMs`, it may have started as a guest unheard. */
+export function isKnownPhysical(peer: PeerKnowledge, trustMs: number): boolean {
+  return peer.physicalIncarnation === peer.incarnation && peer.unheardMs <= trustMs;
+}

@@ -27,7 +27,7 @@ import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { cutsOnlyStorage } from '../storage-access.ts';
 import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
-import { awaitsDevices, deviceWaitMs } from './device-wait.ts';
+import { awaitsDevices, deviceWaitMs, skipsDeviceWait } from './device-wait.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
 import { beginToAct, endIntent, mustYield } from './intent.ts';
@@ -198,7 +198,7 @@ function settleLeaseEnd(state: NodeState): boolean {
     return true;
   }
   const seconds = deviceWaitMs(state) / 1000;
-  if (phase === 'attempting' && seconds > 0) {
+  if (phase === 'attempting' && seconds > 0 && !skipsDeviceWait(state)) {
     const message = { code: 'fence-wait-over', fields: { peer: state.options.peer, seconds } };
     state.effects.push({ type: 'log', level: 'warning', message });
   }

@@ -21,6 +21,7 @@ import { isShortStatus } from '../../transport/codec/short-status.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { isDepartureInherited, noteDeparture } from '../fencing/departure.ts';
+import { readPhysical } from '../fencing/device-wait.ts';
 import { endOrderOnPeerReturn } from '../fencing/order.ts';
 import { readFencingRule } from '../fencing/pair-rule.ts';
 import { forgetSbdAnnouncement } from '../fencing/sbd.ts';
@@ -230,6 +231,7 @@ function readStatus(state: NodeState, event: EventOf<'message'>): void {
   readProduct(state, isHeartbeat ? 'heartbeat' : 'pairbeat');
   peer.configurationDigest = textOf(event.message, 'pbdig') ?? (isHeartbeat ? undefined : peer.configurationDigest);
   compareConfigurations(state, event.message);
+  readPhysical(state, event.message);
   // This sets `notReceivingSinceUs` while the peer says that it does not receive our packets.
   readPeerVisibility(state, textOf(event.message, 'pbsees'));
 }

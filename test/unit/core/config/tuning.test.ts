@@ -22,7 +22,8 @@ describe.each(settingDirectives)('the directive $name', (directive) => {
   const changed = configurationWith(`${settingLine(directive, value)}\n`);
 
   it('changes its own setting and no other', () => {
-    expect(changed.tuning).toEqual({ ...defaults.tuning, [directive.setting]: value });
+    const mark = directive.name === 'fence_wait' ? { isFenceWaitSet: true } : {};
+    expect(changed.tuning).toEqual({ ...defaults.tuning, [directive.setting]: value, ...mark });
   });
 
   it('is applied by a reload unless it needs a restart', () => {

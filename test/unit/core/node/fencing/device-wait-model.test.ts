@@ -1,6 +1,6 @@
 /** Tries every timing of the vote, the end of a paused peer's lease and two devices around the real rule. */
 import { expect, it } from 'vitest';
-import { mayDeviceStillConfirm } from '../../../../../src/core/node/fencing/device-wait-rule.ts';
+import { isKnownPhysical, mayDeviceStillConfirm } from '../../../../../src/core/node/fencing/device-wait-rule.ts';
 
 type Rule = typeof mayDeviceStillConfirm;
 interface Device {
@@ -47,4 +47,63 @@ it.each<[string, string, Rule]>([
   ['late', 'the bound', (progress) => mayDeviceStillConfirm(progress, Infinity)],
 ])('finds the fault "%s" if the rule ignores %s', (fault, _ignored, rule) => {
   expect(faultsOf(rule)).toEqual([fault]);
+});
+
+type Trust = typeof isKnownPhysical;
+interface Scene {
+  /** The peer as it really is. `states` is false for a release that says nothing. */
+  readonly peer: { readonly incarnation: number; readonly isGuest: boolean; readonly states: boolean };
+  readonly heard: number;
+  readonly physical: number | undefined;
+  readonly unheard: number;
+}
+
+const trust = 2;
+
+/** A restart takes no time, and a move into a guest takes longer than the trust lasts. */
+function successorsOf(scene: Scene): Scene[] {
+  const { peer } = scene;
+  const incarnation = peer.incarnation + 1;
+  const heard = { ...scene, heard: peer.incarnation, unheard: 0 };
+  return [
+    { ...scene, unheard: scene.unheard + 1 },
+    // A lease message, and a keepalive.
+    heard,
+    { ...heard, physical: peer.states && !peer.isGuest ? peer.incarnation : undefined },
+    ...[true, false].flatMap((states) => [
+      { ...scene, peer: { ...peer, incarnation, states } },
+      { ...scene, peer: { incarnation, states, isGuest: !peer.isGuest }, unheard: scene.unheard + trust + 1 },
+    ]),
+  ];
+}
+
+/** Tries every order of six events, and lets the vote arrive after each. */
+function trustFaultsOf(rule: Trust): string[] {
+  const faults = new Set<string>();
+  let scenes: Scene[] = [
+    { peer: { incarnation: 1, isGuest: false, states: true }, heard: 0, physical: undefined, unheard: 0 },
+  ];
+  for (let depth = 0; depth < 6; depth++) {
+    scenes = [...new Map(scenes.flatMap(successorsOf).map((scene) => [JSON.stringify(scene), scene])).values()];
+    for (const { peer, heard, physical, unheard } of scenes) {
+      const known = { incarnation: String(heard), physicalIncarnation: physical?.toString(), unheardMs: unheard };
+      const skips = rule(known, trust);
+      if (skips && peer.isGuest) faults.add('overtaken');
+      if (!skips && physical === peer.incarnation && unheard <= trust) faults.add('late');
+    }
+  }
+  return [...faults];
+}
+
+it('skips the wait for no guest, and for every physical host that has said so until it was lost', () => {
+  expect(trustFaultsOf(isKnownPhysical)).toEqual([]);
+});
+
+it.each<[string, string, Trust]>([
+  ['overtaken', 'an earlier incarnation', (peer, ms) => peer.physicalIncarnation !== undefined && peer.unheardMs <= ms],
+  ['overtaken', 'a long silence', (peer) => isKnownPhysical(peer, Infinity)],
+  ['overtaken', 'a peer that says nothing', (peer, ms) => peer.unheardMs <= ms],
+  ['late', 'nobody', () => false],
+])('finds the fault "%s" if the rule trusts %s', (fault, _trusted, rule) => {
+  expect(trustFaultsOf(rule)).toEqual([fault]);
 });

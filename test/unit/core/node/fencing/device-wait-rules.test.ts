@@ -1,6 +1,7 @@
 /** Asks whether the end of a lease waits for the fence devices in one situation. */
 import { expect, it } from 'vitest';
-import { awaitsDevices, deviceWaitMs } from '../../../../../src/core/node/fencing/device-wait.ts';
+import { awaitsDevices, deviceWaitMs, readPhysical } from '../../../../../src/core/node/fencing/device-wait.ts';
+import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import {
   after,
   attempting,
@@ -54,4 +55,37 @@ it.each<[boolean, string, Change[]]>([
 it('wakes at the bound, which counts from the request', () => {
   const { timers } = after(awaitsDevices, requested, attempting(), later(1_000_000));
   expect(timers.armed.get('fence wait')).toBe(nowUs + 45_000_000);
+});
+
+const trusting: Change = { settings: { trustsPhysicalPeer: true } };
+const heardAgo = (us: number): Change => ({ peer: { lastHeardUs: nowUs - us, deadtimeMs: 10_000 } });
+
+it.each<[boolean, string, string[], Change]>([
+  [false, 'it is physical', ['lease,physical'], {}],
+  [true, 'it does not say so', ['lease'], {}],
+  [true, 'it no longer says so', ['physical', 'lease'], {}],
+  [true, 'an earlier incarnation said so', ['physical'], { peer: { generation: 51 } }],
+  [true, 'a replaced host said so', ['physical'], { peer: { uuid: 'other' } }],
+  [true, 'this node has stalled since', ['physical'], { peer: { presence: 'never' } }],
+  [false, 'the vote came in time', ['physical'], heardAgo(50_000_000)],
+  [true, 'the vote came late', ['physical'], heardAgo(50_000_001)],
+  [true, 'a reload has set fence_wait', ['physical'], { options: { fencing: nodeWith().options.fencing } }],
+])('the takeover from a peer waits for a running attempt (%s) if %s', (waits, _why, statements, change) => {
+  const state = nodeWith(requested, trusting, heardAgo(0), attempting());
+  for (const pbcaps of statements) readPhysical(state, messageOf('status', { pbcaps }));
+  Object.assign(state.peer, change.peer);
+  Object.assign(state.options, change.options);
+  expect(awaitsDevices(state)).toBe(waits);
+});
+
+it('still begins to fence a physical peer whose lease has ended', () => {
+  const state = nodeWith(trusting, heardAgo(0));
+  readPhysical(state, messageOf('status', { pbcaps: 'physical' }));
+  expect(awaitsDevices(state)).toBe(true);
+});
+
+it('leaves the state alone with the settings of an earlier release, whose journal must replay', () => {
+  const state = nodeWith();
+  readPhysical(state, messageOf('status', { pbcaps: 'physical' }));
+  expect(state.peer).toStrictEqual(nodeWith().peer);
 });
