@@ -701,6 +701,22 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-witness',
+    purpose: 'pairbeat add witness with etcd and qnetd in both modes: its mails, its undo and its resumption',
+    tier: 'release',
+    program: program('system/tasks/witness.ts'),
+    needs: ['hosts', 'witnesses'],
+    load: 'waits',
+  },
+  {
+    name: 'task-watchdog',
+    purpose: "pairbeat add witness prepares a real softdog, under Ubuntu's blacklist and Raspberry Pi OS's drop-in",
+    tier: 'release',
+    program: program('system/tasks/watchdog.ts'),
+    needs: ['hosts', 'kernels', 'witnesses'],
+    load: 'alone',
+  },
+  {
     name: 'task-volume',
     purpose: 'A volume and PostgreSQL lose no acknowledged write, on hosts with real DRBD and softdog',
     tier: 'release',

@@ -99,7 +99,7 @@ export const diskFencingMessages: MessageTable = {
     meaning:
       'Nothing was committed. In a split, either both nodes would reset themselves, or each would take over from a peer that still runs.',
     advice:
-      'Add "watchdog /dev/watchdog" to ha.cf and run "pairbeat witness add", then commit again. Or leave the option out, and configure a fence device.',
+      'Run "pairbeat add witness" with "--watchdog auto", then commit again. Or leave the option out, and configure a fence device.',
   },
   'crm-watchdog-no-device': {
     what: '{option}={value} relies on a watchdog, but ha.cf has no watchdog line.',

@@ -94,6 +94,6 @@ export const fencingCommandMessages = {
     meaning:
       'Without them, both nodes could write to it after a network failure[. After the loss of a host, the volume {volume} would hold all writes].',
     advice:
-      'Add a witness with watchdogs first ("pairbeat witness add"). To accept the risk, run "crm -F configure property stonith-enabled=false" first.',
+      'Add a witness with watchdogs first ("pairbeat add witness"). To accept the risk, run "crm -F configure property stonith-enabled=false" first.',
   },
 } satisfies MessageTable;

@@ -132,7 +132,7 @@ const importRemarks: MessageTable = {
   },
   'pacemaker-sbd-dropped': {
     what: 'Without a quorum device, fencing by watchdog is left out. Only the fence devices count.',
-    advice: 'To have it again, run "pairbeat witness add" with --watchdog.',
+    advice: 'To have it again, run "pairbeat add witness" with "--watchdog auto".',
   },
   'pacemaker-no-fencing': {
     what: 'Fencing is off, as before.',

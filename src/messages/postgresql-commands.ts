@@ -13,7 +13,8 @@ export const postgresqlCommandMessages = {
   'postgresql-needs-fencing': {
     what: 'The pair has neither a fence device for each node nor a witness that watchdogs enforce.',
     meaning: 'After a network failure, both nodes could accept writes.',
-    advice: 'Run "pairbeat add fencing" (docs/configure/fencing.md), or run "pairbeat witness add" with --watchdog.',
+    advice:
+      'Run "pairbeat add fencing" (docs/configure/fencing.md), or run "pairbeat add witness" with "--watchdog auto".',
   },
   'postgresql-weak-key': {
     what: 'The key in authkeys is too weak to encrypt the messages to the peer.',

@@ -17,7 +17,7 @@ export const protectionLossMessages: MessageTable = {
     what: 'This change would take the last protection from {id}, and after the loss of a host the volume {id} would hold all writes[. The files have lost a line {line}].',
     meaning: 'Nothing could confirm that a lost host is off.',
     advice:
-      'Add another protection first: "pairbeat add fencing", or "pairbeat witness add" with --watchdog. To accept the risk, {force}.',
+      'Add another protection first: "pairbeat add fencing", or "pairbeat add witness". To accept the risk, {force}.',
     values: {
       force: {
         commit: 'use "crm -F", "commit force", or the option --force',
@@ -29,7 +29,7 @@ export const protectionLossMessages: MessageTable = {
   'protection-lost-for-volume': {
     what: 'After the loss of a host, the volume {volume} holds all writes, because nothing can confirm that the host is off.',
     advice:
-      'Turn fencing on with a device for each node ("pairbeat add fencing"), or add a witness with watchdogs ("pairbeat witness add").',
+      'Turn fencing on with a device for each node ("pairbeat add fencing"), or add a witness with watchdogs ("pairbeat add witness").',
   },
   'change-removes-safeguard': {
     what: '{when} the protection: {safeguard}.',

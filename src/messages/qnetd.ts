@@ -4,7 +4,7 @@
  */
 import type { MessageTable } from './template.ts';
 
-const newCertificate = 'Run "pairbeat witness add qnetd HOST" to obtain a new certificate.';
+const newCertificate = 'Run "pairbeat add witness qnetd HOST" to obtain a new certificate.';
 
 export const qnetdMessages: MessageTable = {
   'qnetd-connection-lost': {

@@ -42,7 +42,7 @@ export const schedulerStatusMessages: MessageTable = {
     what: 'Fencing is enabled, but no fence device is configured.',
     meaning: 'No resource is started, because without fencing the resources of a lost node might run on both nodes.',
     advice:
-      'Configure fence devices ("pairbeat add fencing"), or a witness ("pairbeat witness add"). To run UNPROTECTED instead, use "crm configure property stonith-enabled=false".',
+      'Configure fence devices ("pairbeat add fencing"), or a witness ("pairbeat add witness"). To run UNPROTECTED instead, use "crm configure property stonith-enabled=false".',
   },
   'no-status-section': {
     what: 'This file has no status section, so the state of the nodes is unknown (--node-up {node} simulates an online node).',

@@ -7,7 +7,7 @@ import type { MessageTable } from './template.ts';
 export const witnessSetupMessages: MessageTable = {
   'witness-not-configured': {
     what: 'This node has no witness.',
-    advice: 'Add one with "pairbeat witness add qnetd HOST" or "pairbeat witness add etcd URL".',
+    advice: 'Add one with "pairbeat add witness qnetd HOST" or "pairbeat add witness etcd URL".',
   },
   'witness-address-invalid': {
     what: '"{address}" is not a valid address.',
@@ -80,6 +80,32 @@ export const witnessSetupMessages: MessageTable = {
   'witness-watchdog-missing': {
     what: '{device} is not a usable watchdog device[: {reason}].',
     advice: 'Load its driver (softdog if the machine has no watchdog), and stop any other program that uses it.',
+  },
+  'witness-watchdog-held': {
+    what: '{program} (process {pid}) holds the watchdog {device}.',
+    advice:
+      'Only one program can use it. Disable that one unless you need it, or give --watchdog another device, or "none".',
+  },
+  'witness-watchdog-locked': {
+    what: 'systemd holds the watchdog {device}, whose driver has nowayout set.',
+    meaning: 'The host would be reset if systemd released it.',
+    advice: 'Set RuntimeWatchdogSec=0 in /etc/systemd/system.conf.d/zz-local.conf, and reboot the host.',
+  },
+  'witness-watchdog-overridden': {
+    what: 'systemd keeps the watchdog, because another file or the kernel command line sets {setting}.',
+    advice: 'Delete that setting. "systemd-analyze cat-config systemd/system.conf" shows the files.',
+  },
+  'witness-watchdog-needs-systemd': {
+    what: '{node} does not run systemd, so this command cannot provide its watchdog at boot.',
+    advice: 'Have the init system load the driver, and name the device with --watchdog.',
+  },
+  'witness-no-softdog': {
+    what: 'The host has no usable hardware watchdog, and modprobe cannot load softdog.',
+    advice: 'Install the package with the kernel\'s extra modules, or delete the line "install softdog" in modprobe.d.',
+  },
+  'witness-credentials-lost': {
+    what: 'The command was interrupted before it had stored the credentials.',
+    advice: 'Repeat "pairbeat add witness" with its options.',
   },
   'witness-restart-timeout': {
     what: 'The daemon was restarted to open the watchdog, and has not rejoined its peer in time.',

@@ -8,7 +8,7 @@ export const witnessStatusMessages: MessageTable = {
   'witness-certificate-ends': {
     what: 'The certificate with which {node} reaches the witness {tense} on {date}.',
     meaning: 'Without a valid certificate, the node cannot get the vote and takes nothing over.',
-    advice: 'Run "pairbeat witness add" again with the same address. It replaces the credentials.',
+    advice: 'Run "pairbeat add witness" again with the same address. It replaces the credentials.',
     values: { tense: { future: 'expires', past: 'expired' } },
   },
   'unenforced-old-host': {
@@ -34,7 +34,7 @@ export const witnessStatusMessages: MessageTable = {
   },
   'unenforced-no-watchdog': {
     what: '{node} has no watchdog, and the kernel can end only addresses.',
-    advice: 'Add "watchdog /dev/watchdog" to ha.cf on both nodes.',
+    advice: 'Repeat "pairbeat add witness" with the same address. It sets up the watchdogs.',
   },
   'survival-no-lease': {
     what: 'If {lost} fails, {survivor} gets no vote from the witness and stops {resources}.',

@@ -35,6 +35,8 @@ export interface StatusReport {
   readonly pid: number;
   /** The process ID of the agent host, the separate process that runs resource agents. */
   readonly hostPid: number;
+  /** The kernel can remove every resource at the end of a lease, so a witness needs no watchdog. */
+  readonly hasOnlyAddresses?: true;
   readonly configuration: {
     readonly directory: string;
     /** A hash of the configuration, which the two nodes compare. */

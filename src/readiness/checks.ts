@@ -9,6 +9,7 @@ import { filesCheck } from './host/files-check.ts';
 import { pathsCheck } from './host/paths-check.ts';
 import { taskCheck } from './host/task-check.ts';
 import { volumesCheck } from './host/volumes-check.ts';
+import { watchdogCheck } from './host/watchdog-check.ts';
 import { webCheck } from './host/web-check.ts';
 import { acceptable } from './ports/acceptable.ts';
 import { backendsCheck } from './ports/backends-check.ts';
@@ -29,6 +30,7 @@ export const checks: readonly Check[] = [
   acceptable(imagesCheck()),
   pathsCheck,
   bootCheck(),
+  watchdogCheck(),
   taskCheck,
   filesCheck,
   webCheck,

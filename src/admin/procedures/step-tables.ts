@@ -14,6 +14,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   dissolve: async () => (await import('./dissolve/host-steps.ts')).dissolveSteps,
   volumeCopy: async () => (await import('./volume/copy-steps.ts')).copySteps,
   volumeRemoval: async () => (await import('./volume/give-back.ts')).giveBackSteps,
+  witness: async () => (await import('./add-witness/host-steps.ts')).witnessSteps,
   alerts: async () => (await import('./alerts/node-steps.ts')).alertSteps,
   web: async () => (await import('./web/node-steps.ts')).webSteps,
   boot: async () => (await import('./rolling/boot.ts')).bootSteps,

@@ -25,6 +25,7 @@ export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>
   'remove alert': async () => (await import('./alerts/tasks.ts')).removeAlertTask,
   'add web': async () => (await import('./web/tasks.ts')).addWebTask,
   'remove web': async () => (await import('./web/tasks.ts')).removeWebTask,
+  'add witness': async () => (await import('./add-witness/task.ts')).addWitnessTask(),
   'add fencing': async () => (await import('./fencing/add.ts')).addFencing,
   'remove fencing': async () => (await import('./fencing/remove.ts')).removeFencing,
 };

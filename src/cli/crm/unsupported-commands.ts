@@ -49,7 +49,7 @@ const unsupportedCommands: Readonly<Record<string, Reason>> = {
   sbd: {
     why: 'SBD is set up with its own command and settings file',
     instead:
-      'With a shared disk, set SBD_DEVICE in /etc/default/sbd and run "systemctl enable --now pairbeat-sbd". Without one, add "watchdog /dev/watchdog" to ha.cf and run "pairbeat witness add".',
+      'With a shared disk, set SBD_DEVICE in /etc/default/sbd and run "systemctl enable --now pairbeat-sbd". Without one, run "pairbeat add witness".',
   },
   'configure upgrade': {
     why: 'Pairbeat reads every schema version without conversion',

@@ -58,13 +58,17 @@ function hasLostClients(state: NodeState, served: readonly GroupState[]): boolea
   return reachReport(state)?.live === 0 && (state.peer.report?.pings?.live ?? 0) > 0;
 }
 
-function resourceFacts(state: NodeState): NonNullable<LeaseFacts['resources']> {
-  const { peer, groups } = state;
+export function areAllAddresses({ groups }: NodeState): boolean {
   const exclusive = groups.filter(({ isShared }) => !isShared);
   // A service counts before it is active, because it starts only when the peer has stored terms that allow for it.
   const lists = exclusive.flatMap(({ configuration, wanted }) => [configuration, wanted ?? configuration]);
+  return firstService(lists) === undefined;
+}
+
+function resourceFacts(state: NodeState): NonNullable<LeaseFacts['resources']> {
+  const { peer, groups } = state;
   return {
-    areAllAddresses: firstService(lists) === undefined,
+    areAllAddresses: areAllAddresses(state),
     unmanaged: groups.filter((group) => staysRunning(state, group)).map(({ key }) => key),
     isKnownToPeer: peer.presence === 'up' && peer.report?.ack === state.reportVersion,
   };

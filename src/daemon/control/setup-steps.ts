@@ -35,7 +35,7 @@ export const createSetupRelay = (parts: SetupParts, channel: PeerChannel): Setup
 
 async function perform(parts: SetupParts, request: RelayedRequest): Promise<Result<SetupAnswer>> {
   const names = namesFor(request);
-  const hasBothModes = 'table' in request && ['activity', 'upgrade', 'work'].includes(request.table);
+  const hasBothModes = 'table' in request && ['activity', 'upgrade', 'witness', 'work'].includes(request.table);
   if (parts.crm === undefined && !hasBothModes) return failure(names.needsCrm);
   const { runDir, stateDir, haDir, logDir } = parts.directories;
   const node = parts.engine.node.options.self;

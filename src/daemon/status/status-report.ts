@@ -19,6 +19,7 @@ import { isHealthFailoverOn } from '../../core/health/report.ts';
 import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { runsUnconfirmed } from '../../core/node/groups/maintenance.ts';
+import { areAllAddresses } from '../../core/node/lease-facts.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../../core/node/ownership/ownership-state.ts';
 import { unmanagedAtPeer } from '../../core/node/ownership/unmanaged-at-peer.ts';
@@ -142,6 +143,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     nodes,
     ...pingNodeReports(node, nowUs),
     groups,
+    ...(groups.length > 0 && areAllAddresses(node) && { hasOnlyAddresses: true }),
     // The reasons why the keys in authkeys count as weak. The list is empty if they do not.
     weakAuthentication: engine.transport.authentication.weaknesses,
     ...fencingReport(node, nowUs),

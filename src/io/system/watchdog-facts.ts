@@ -45,8 +45,10 @@ export function machineIdentity(root = ''): MachineIdentity {
   };
 }
 
-/** Returns systemd's `RebootWatchdogSec`, or undefined if it is off or systemd does not run. */
-export function rebootWatchdog(root = ''): string | undefined {
+export const rebootWatchdog = (root = ''): string | undefined => systemdWatchdog('Reboot', root);
+
+/** Returns `RuntimeWatchdogSec` or `RebootWatchdogSec` from systemd's files, or undefined if it is off or systemd does not run. */
+export function systemdWatchdog(phase: 'Runtime' | 'Reboot', root = ''): string | undefined {
   if (!existsSync(`${root}/run/systemd/system`)) return undefined;
   // Of files with the same name, that in the last of these folders counts.
   const folders = ['/usr/lib', '/usr/local/lib', '/run', '/etc'].map((folder) => `${root}${folder}/systemd`);
@@ -63,7 +65,7 @@ export function rebootWatchdog(root = ''): string | undefined {
   const assignments = files
     .map(textOf)
     .join('\n')
-    .matchAll(/^[ \t]*(?:Reboot|Shutdown)WatchdogSec[ \t]*=(.*)$/gm);
-  const value = [...assignments].at(-1)?.[1]?.trim() || '10min';
+    .matchAll(new RegExp(`^[ \t]*${phase === 'Reboot' ? '(?:Reboot|Shutdown)' : phase}WatchdogSec[ \t]*=(.*)$`, 'gm'));
+  const value = [...assignments].at(-1)?.[1]?.trim() || (phase === 'Reboot' ? '10min' : 'off');
   return /^(off|0+ ?[a-z]*)$/.test(value) ? undefined : value;
 }

@@ -82,7 +82,13 @@ const parseBackup: JsonParser<Backup> = jsonParser({
     needs: {
       type: 'object',
       required: ['units', 'triggers', 'files', 'devices'],
-      properties: { units: texts, triggers: texts, devices: texts, projects: { type: 'array', items: project } },
+      properties: {
+        units: texts,
+        triggers: texts,
+        devices: texts,
+        watchdog: { type: 'string' },
+        projects: { type: 'array', items: project },
+      },
     },
   },
 });

@@ -7,6 +7,7 @@ import { runtimeUnitDirectory } from '../../../io/agents/unit-drop-in.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { taskRecordName } from '../../../protocol/procedures.ts';
 import { guardChanges } from '../../local/unit-guard/guard-files.ts';
+import { removePreparation } from '../add-witness/prepare-watchdog.ts';
 import { systemctl } from '../init/host-changes.ts';
 import { readRecord, textAt } from '../init/record.ts';
 import { daemonUnit, readUnit, readUnits, runEach, runProgram } from '../init/systemd.ts';
@@ -77,6 +78,8 @@ export const dissolveSteps: StepTable<DissolveSteps> = {
       return success(failed);
     },
     async setAside({ folder }) {
+      const released = await removePreparation(runProgram);
+      if (!released.ok) return released;
       for (const [from, name] of [
         [haDir, 'ha.d'],
         [stateDir, 'state'],

@@ -128,7 +128,7 @@ export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<I
   warnings.push(...withChoiceHint(hosts.flatMap(({ dataChoices = [] }) => dataChoices)));
   if (needsWatchdog && watchdog === undefined)
     warnings.push(
-      'The pair will be UNPROTECTED, because a witness needs /dev/watchdog on both hosts to protect a service. Without such hardware, load the module softdog at boot.',
+      'The pair will be UNPROTECTED, because a witness needs /dev/watchdog on both hosts to protect a service. Run "pairbeat add witness" afterwards, which provides one.',
     );
   for (const { address } of [placement.value, ...morePlacements].filter(({ isRouted }) => isRouted))
     warnings.push(

@@ -5,8 +5,11 @@ import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
 import { findFenceProgram } from '../../../io/fencing/find-device.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import { preparedWatchdog } from '../../../readiness/host/watchdog-check.ts';
 import { neededOnBoth } from '../../local/unit-guard/survey.ts';
 import { primitivesWithin } from '../../resources.ts';
+import { findWatchdog } from '../add-witness/find-watchdog.ts';
 import { generated, unitNameOf } from '../init/compose-unit.ts';
 import type { NewProject } from '../init/host.ts';
 import { type RunProgram, readUnits } from '../init/systemd.ts';
@@ -19,6 +22,8 @@ export interface Needs {
   readonly devices: readonly string[];
   /** The Compose projects whose units Pairbeat has written. A plan of 1.2.0 lacks them. */
   readonly projects?: readonly Pick<NewProject, 'name' | 'file'>[];
+  /** The watchdog that Pairbeat has prepared here, and prepares on the new host too. */
+  readonly watchdog?: string;
 }
 
 const crmPackage = '/var/lib/dpkg/info/pairbeat-crm.list';
@@ -70,24 +75,28 @@ export async function listNeeds(
   ].filter((path) => existsSync(path) && ![haDir, realpathSync(haDir)].some((own) => path.startsWith(`${own}/`)));
   const files = await Promise.all([...new Set(paths)].map(async (path) => ({ path, label: await labelOf(run, path) })));
   if (existsSync(crmPackage)) files.push({ path: crmPackage, label: 'the package pairbeat-crm' });
-  if (watchdog !== undefined)
+  const isPrepared = watchdog !== undefined && watchdog === preparedWatchdog();
+  if (watchdog !== undefined && !isPrepared)
     files.push({ path: watchdog, label: `the watchdog ${watchdog} (load its driver, also at boot)` });
   for (const { kind, device } of links) if (kind === 'serial') files.push({ path: device, label: device });
   return success({
     units: [...new Set(managed.map(({ id }) => id))],
     triggers: triggers.value.flatMap(({ id, isEnabled }) => (isEnabled ? [] : id)),
     files,
+    ...(isPrepared && { watchdog }),
     projects: managed.flatMap(({ id }) => generated('/etc/systemd/system', id) ?? []),
     devices: castDevicesOf(links),
   });
 }
 
-export async function findMissing(run: RunProgram, needs: Needs): Promise<Result<string[]>> {
+export async function findMissing(run: RunProgram, needs: Needs, hostPid?: number): Promise<Result<string[]>> {
   const { units, files, devices, projects = [] } = needs;
   const isWritten = (unit: string): boolean => projects.some(({ name }) => unitNameOf(name) === unit);
   const found = await readUnits(run, [...new Set(units.map((unit) => (isWritten(unit) ? 'docker.service' : unit)))]);
   if (!found.ok) return found;
+  const watchdog = needs.watchdog === undefined ? undefined : await findWatchdog(run, needs.watchdog, hostPid);
   return success([
+    ...(watchdog?.ok === false ? [`a watchdog (${describeWithAdvice(watchdog.problem)})`] : []),
     ...found.value.flatMap(({ id, load }) =>
       load === 'loaded' ? [] : `the unit ${id}${load === 'not-found' ? '' : ` (it is ${load})`}`,
     ),

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { ask } from '../../../client/connection.ts';
 import { failure, success } from '../../../core/base/result.ts';
 import { findingSentence } from '../../../core/config/messages/render-finding.ts';
 import { loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
@@ -10,6 +11,7 @@ import { readIdentity } from '../../../io/files/node-identity.ts';
 import { type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
 import type { Incoming } from '../../firewall-rules.ts';
 import { unitFile } from '../../local/unit-file.ts';
+import { prepareWatchdog } from '../add-witness/prepare-watchdog.ts';
 import { stopEarlierContainers, unitNameOf, writeUnit } from '../init/compose-unit.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
 import { type InitRecord, textAt, writeRecord } from '../init/record.ts';
@@ -87,7 +89,10 @@ export function newHostSteps(context: NodeContext, run: RunProgram, unitDir: str
     ...replicaSteps(context),
     ...newCopySteps(context),
     async survey(needs) {
-      const [missing, identity] = [await findMissing(run, needs), await readIdentity(stateDir)];
+      // The agent host of a clone holds the watchdog until `clear` stops it.
+      const status = await ask(context.runDir, 'status', {});
+      const hostPid = status.ok ? status.value.hostPid : undefined;
+      const [missing, identity] = [await findMissing(run, needs, hostPid), await readIdentity(stateDir)];
       if (!missing.ok) return missing;
       // A power cut during the copy may have left an empty file.
       const keyDigest = textAt(join(haDir, 'authkeys')) ? keyDigestIn(haDir) : undefined;
@@ -112,6 +117,7 @@ export function newHostSteps(context: NodeContext, run: RunProgram, unitDir: str
         ]),
         () => release([...needs.triggers, ...needs.units.toReversed()]),
         async () => success(setAside(context, stamp)),
+        async () => (needs.watchdog === undefined ? success(undefined) : prepareWatchdog(run, needs.watchdog)),
       ),
     async install({ archive, blocks, record }) {
       await unpackSettings(haDir, archive);

@@ -39,7 +39,27 @@ export interface AddedWitness {
   readonly status?: StatusReport;
 }
 
+type AccessOf = (node: SurveyedNode) => WitnessAccess;
+
 export async function addWitness(options: AddOptions): Promise<PairResult<AddedWitness>> {
+  const surveyed = await surveyPair(options);
+  if (!surveyed.ok) return surveyed;
+  const { nodes, witness } = surveyed.value;
+  const here = nodes[0]!;
+  const restartable = checkRestart(nodes, options.watchdog);
+  const accessOf = restartable.ok ? await testAccess(nodes, witness, options) : restartable;
+  if (!accessOf.ok) return accessOf;
+  const added = await install(nodes, accessOf.value, options);
+  if (!added.ok && added.problem.rollback === 'complete' && !isOwnName(here, witness))
+    await here.steps.forget(accessOf.value(here));
+  if (added.ok) await finish(here, added.value, options);
+  return added;
+}
+
+/** The nodes begin with this one. */
+export async function surveyPair(
+  options: AddOptions,
+): Promise<PairResult<{ nodes: SurveyedNode[]; witness: WitnessChoice }>> {
   const here = await surveyThisNode(options);
   if (!here.ok) return here;
   const witness = chooseWitness(here.value, options);
@@ -51,34 +71,43 @@ export async function addWitness(options: AddOptions): Promise<PairResult<AddedW
     ? undefined
     : await surveyPeer(here.value, options, options.localCommand(witness.value));
   if (there?.ok === false) return there;
-  const nodes = there === undefined ? [here.value] : [here.value, there.value];
+  return success({ nodes: there === undefined ? [here.value] : [here.value, there.value], witness: witness.value });
+}
 
-  // Adding a watchdog takes a restart, which would apply every other edit too.
+/** Adding a watchdog takes a restart, which would apply every other edit too. */
+export function checkRestart(nodes: readonly SurveyedNode[], watchdog: string | undefined): Result<void> {
   for (const { name, unapplied, status } of nodes)
-    if (unapplied[0] !== undefined && (options.watchdog ?? status.watchdog?.device) !== status.watchdog?.device)
+    if (unapplied[0] !== undefined && watchdog !== undefined && watchdog !== status.watchdog?.device)
       return failure('witness-unapplied-edit', { node: name, line: unapplied[0].line });
+  return success(undefined);
+}
 
-  const credentialsOf = await chooseCredentials(witness.value, nodes, options);
+/** Chooses the credentials, and tests them and the watchdog on each node. */
+export async function testAccess(
+  nodes: readonly SurveyedNode[],
+  witness: WitnessChoice,
+  options: AddOptions,
+): Promise<PairResult<AccessOf>> {
+  const credentialsOf = await chooseCredentials(witness, nodes, options);
   if (!credentialsOf.ok) return credentialsOf;
-  const accessOf = (node: SurveyedNode): WitnessAccess => ({
-    witness: witness.value,
-    credentials: credentialsOf.value(node),
-  });
-  const isOwnName = ownNames(here.value, options.kind).includes(witness.value.name);
+  const accessOf = (node: SurveyedNode): WitnessAccess => ({ witness, credentials: credentialsOf.value(node) });
+  const own = { isOwnName: isOwnName(nodes[0]!, witness) };
   const watchdog = options.watchdog === undefined ? {} : { watchdog: options.watchdog };
   const marker = String(randomInt(1, 2 ** 48));
-  const tested = await onEach(nodes, (node) => node.steps.test({ ...accessOf(node), isOwnName, marker, ...watchdog }));
+  const tested = await onEach(nodes, (node) => node.steps.test({ ...accessOf(node), ...own, marker, ...watchdog }));
   if (!tested.ok) return tested;
   if (reachDifferentServers(tested.value)) return failure('witness-different-servers');
   for (const warning of new Set(tested.value.flatMap(({ warnings }) => warnings))) options.warn(warning);
   options.progress(`The witness answers ${nodes.map(({ name }) => name).join(' and ')}.`);
-
-  const added = await install(nodes, accessOf, options);
-  if (!added.ok && added.problem.rollback === 'complete' && !isOwnName)
-    await here.value.steps.forget(accessOf(here.value));
-  if (added.ok) await finish(here.value, added.value, options);
-  return added;
+  return success(accessOf);
 }
+
+export const isOwnName = (here: SurveyedNode, { kind, name }: WitnessChoice): boolean =>
+  ownNames(here, kind).includes(name);
+
+/** Under the same name, another address may lead to the same record. */
+export const isReplaced = (former: WitnessChoice | undefined, { kind, name }: WitnessChoice): boolean =>
+  former !== undefined && (former.kind !== kind || former.name !== name);
 
 function reachDifferentServers(answers: readonly Steps['test']['answer'][]): boolean {
   const serverIds = new Set(answers.flatMap(({ serverId }) => serverId ?? []));
@@ -133,7 +162,7 @@ function newName({ nodes }: StatusReport): string {
 
 async function install(
   nodes: readonly SurveyedNode[],
-  accessOf: (node: SurveyedNode) => WitnessAccess,
+  accessOf: AccessOf,
   options: AddOptions,
 ): Promise<PairResult<AddedWitness>> {
   const transaction = beginTransaction(nodes, options);
@@ -168,14 +197,14 @@ function peerHasLine({ witness, status }: SurveyedNode, line: string): boolean {
 /** Deletes the record at a witness that has been replaced, and passes on what `pairbeat check` says about the new one. */
 async function finish(here: SurveyedNode, { witness, status }: AddedWitness, { warn }: AddOptions): Promise<void> {
   const former = here.witness;
-  // Under the same name, another address may lead to the same record.
-  if (status !== undefined && former !== undefined && (former.kind !== witness.kind || former.name !== witness.name)) {
+  if (status !== undefined && former !== undefined && isReplaced(former, witness)) {
     const forgotten = await here.steps.forget({ witness: former, credentials: credentialsIn(here.files) });
     if (!forgotten.ok) warn(`the former witness still has the record of ${former.name}`);
   }
-  const { findings } = await loadConfiguration(
-    { haDir: here.status.configuration.directory },
-    { awaitedDevices: 'any' },
-  );
-  for (const { code, fields } of findings) if (code.startsWith('witness-')) warn(findingText(code).problem(fields));
+  for (const text of await findingsOf(here.status.configuration.directory)) warn(text);
+}
+
+export async function findingsOf(haDir: string): Promise<string[]> {
+  const { findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
+  return findings.flatMap(({ code, fields }) => (code.startsWith('witness-') ? findingText(code).problem(fields) : []));
 }

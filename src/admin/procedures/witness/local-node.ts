@@ -69,7 +69,12 @@ async function install(
   if (!sameFiles(present.value, from, to)) return failure('witness-files-changed', { directory: haDir });
   const written = writeFiles(haDir, to);
   if (!written.ok) return written;
-  if (from['ha.cf'] !== to['ha.cf']) return restart(runDir, status);
+  if (from['ha.cf'] !== to['ha.cf']) {
+    // A repeated step may find the daemon restarted already.
+    const preview = await ask(runDir, 'reload', { dryRun: true }, { timeoutMs: daemonTimeoutMs });
+    if (!preview.ok || preview.value.changes.some(({ line }) => line.startsWith('watchdog ')))
+      return restart(runDir, status);
+  }
   const plain = await ask(runDir, 'reload', {}, { timeoutMs: daemonTimeoutMs });
   // The command has made that check for the whole pair. A daemon of an earlier release would reject `force`.
   const isGuarded = !plain.ok && plain.problem.code === 'last-protection-dropped';

@@ -58,18 +58,11 @@ It asks for this code, which works once:
 Waiting on TCP port ${clusterPort} ...\n`;
 }
 
-/** How the command was run. The next step has to work in the same way. */
-interface UsedLogin {
-  /** Absent with `--no-ssh`. */
-  readonly peer: string | undefined;
-  readonly usesSudo: boolean;
-}
-
 export function outcomeText(
   columns: number,
   result: InitOutcome,
   moves: readonly Move[],
-  login: UsedLogin,
+  usesSudo: boolean,
   status?: StatusReport,
 ): string {
   const paragraph = (text: string): string => wrap(text, columns, '');
@@ -79,7 +72,7 @@ export function outcomeText(
       return paragraph(
         `An earlier run was interrupted on ${nodes}. Without --dry-run, it is undone or completed first. Nothing was changed.`,
       );
-    return paragraph(`${nodes} are already set up. Nothing was changed.`) + verdictText(columns, login, status);
+    return paragraph(`${nodes} are already set up. Nothing was changed.`) + verdictText(columns, usesSudo, status);
   }
   const { plan } = result;
   if (result.outcome === 'dry-run') {
@@ -106,11 +99,11 @@ export function outcomeText(
     ...(plan.links.length === 1
       ? [paragraph('The nodes have only one link, so one network fault can separate them.')]
       : []),
-    verdictText(columns, login, status),
+    verdictText(columns, usesSudo, status),
   ].join('');
 }
 
-function verdictText(columns: number, { peer, usesSudo }: UsedLogin, status: StatusReport | undefined): string {
+function verdictText(columns: number, usesSudo: boolean, status: StatusReport | undefined): string {
   if (status === undefined) return 'This node does not answer. Start it with "systemctl start heartbeat".\n';
   const { protection, witness, fencing, cluster } = status;
   if (
@@ -120,28 +113,14 @@ function verdictText(columns: number, { peer, usesSudo }: UsedLogin, status: Sta
     cluster?.verdict.state !== 'ok'
   )
     return `\n${protectionText(status, columns)}Next: "pairbeat status" shows the state of the pair at any time.\n`;
-  const needsWatchdog = cluster.resources.some(({ address }) => address === undefined);
-  const command = [
-    ...(usesSudo ? ['sudo'] : []),
-    'pairbeat witness add qnetd HOST',
-    peer === undefined ? '--local' : `--peer ${peer}`,
-    ...(needsWatchdog ? ['--watchdog /dev/watchdog'] : []),
-  ];
-  const notes = [
-    ...(peer === undefined ? ['It then prints the command for the peer.'] : []),
-    'To have a certificate signed, it logs in to HOST with ssh as root. For a user whose sudo needs no password there, add "--ssh USER@HOST" (docs/configure/witness.md).',
-    ...(needsWatchdog
-      ? [
-          'If a node has no /dev/watchdog, first run "modprobe softdog" there, and load that module at each boot (docs/configure/watchdog.md).',
-        ]
-      : []),
-  ];
+  const note =
+    'It also sets up a watchdog if the services need one. To have a certificate signed, it logs in to HOST with ssh as root. For a user whose sudo needs no password there, add "--ssh USER@HOST" (docs/configure/witness.md).';
   return [
     '\n',
     wrap(unprotected, columns, '  ', 'UNPROTECTED: '),
     wrap('To become PROTECTED, install corosync-qnetd on a third machine, and run:', columns, '  ', 'Next: '),
-    `    ${command.join(' ')}\n`,
-    ...notes.map((note) => wrap(note, columns, '  ')),
+    `    ${usesSudo ? 'sudo ' : ''}pairbeat add witness qnetd HOST\n`,
+    wrap(note, columns, '  '),
     wrap(
       'Or add a fence device for each node ("pairbeat add fencing" in crm mode; docs/configure/fencing.md). Either turns the protection on as soon as it works.',
       columns,

@@ -213,7 +213,7 @@ async function drill(interrupted: AbortSignal, { invocation, flags, progress, mo
   return recorded.ok ? awaitService(runDir, interrupted) : recorded;
 }
 
-async function report({ invocation, flags, request, moves, requests }: Call, result: InitOutcome): Promise<number> {
+async function report({ invocation, request, moves, requests }: Call, result: InitOutcome): Promise<number> {
   if (result.outcome === 'already-set-up' && request.url !== undefined)
     warn(invocation, 'the requests of an existing pair stay as they are. "pairbeat request" shows and changes them.');
   // The nodes were last checked before their start at boot was enabled.
@@ -229,8 +229,8 @@ async function report({ invocation, flags, request, moves, requests }: Call, res
     ...(status && { protection: status.protection, verdict: status.cluster?.verdict }),
   };
   const { columns, environment } = invocation.terminal;
-  const login = { peer: flags.ssh ? request.peer : undefined, usesSudo: Number(environment['SUDO_UID']) > 0 };
-  const text = outcomeText(columns, result, moves, login, status);
+  const usesSudo = Number(environment['SUDO_UID']) > 0;
+  const text = outcomeText(columns, result, moves, usesSudo, status);
   return succeed(invocation, data, () => text + docsNote(text));
 }
 

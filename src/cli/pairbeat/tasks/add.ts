@@ -6,6 +6,7 @@ import { addFiles } from './add-files.ts';
 import { addPostgresql } from './add-postgresql.ts';
 import { addAddress, addService } from './add-resources.ts';
 import { addVolume } from './add-volume.ts';
+import { addWitness } from './add-witness.ts';
 import { addAlert } from './alert-commands.ts';
 import { addFencing } from './fencing.ts';
 import { declareTask, type TaskCommand, withTaskOptions } from './task-command.ts';
@@ -20,6 +21,7 @@ const kinds: Readonly<Record<string, TaskCommand>> = {
   alert: addAlert,
   web: addWeb,
   fencing: addFencing,
+  witness: addWitness,
 };
 
 export const addedKinds: readonly string[] = Object.keys(kinds);
@@ -34,7 +36,7 @@ function postgresqlOptions(): string {
 
 const overview = (): string => `Usage: pairbeat add KIND [options]
 
-Add something to both hosts of a running pair (crm mode only).
+Add something to both hosts of a running pair (crm mode only, apart from the witness).
 
 ${Object.entries(kinds)
   .map(([name, { summary }]) => `  ${name.padEnd(11)} ${summary}\n`)

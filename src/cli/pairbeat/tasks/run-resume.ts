@@ -104,6 +104,7 @@ async function attempt(call: TaskCall<ResumeFlags>, hasDied = false): Promise<At
       if (flags.atBoot && left.ok && left.value) isUrgent = (await isServiceHeld(task, left.value, parts)) !== false;
       return resumed;
     },
+    existsSync(join(directories.stateDir, taskRecordName)) ? 'both modes' : undefined,
   );
   // Nobody sees the output at boot, so the status must show a failure. A remaining record does that by itself.
   if (flags.atBoot && !result.ok && result.problem.rollback === 'complete')

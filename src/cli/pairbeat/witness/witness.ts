@@ -8,13 +8,13 @@
 import { statSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { Command } from 'commander';
-import type { NodeProblem, PairOptions } from '../../../admin/procedures/witness/pair-change.ts';
+import type { NodeProblem, PairOptions, PairResult } from '../../../admin/procedures/witness/pair-change.ts';
 import type { WitnessChoice } from '../../../admin/procedures/witness/steps.ts';
 import { isWitnessInEffect } from '../../../admin/witness-state.ts';
 import { inputBytesMax, readBoundedStream, reasonOf } from '../../../client/bounded-input.ts';
 import { ask } from '../../../client/connection.ts';
 import { traitsOf } from '../../../core/agent-kit/traits.ts';
-import type { Problem } from '../../../core/base/result.ts';
+import { failure, type Problem } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -25,6 +25,7 @@ import { isConfirmed } from '../confirmation.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { type CredentialFlags, readCredentialOptions } from './credential-options.ts';
 import { peerLogin } from './peer-login.ts';
+import { withServerOptions } from './server-options.ts';
 import { protectionText, witnessStatusText } from './witness-text.ts';
 
 interface WitnessFlags extends CommonOptions, CredentialFlags {
@@ -77,15 +78,8 @@ export function addWitnessCommand(program: Command, session: Session): void {
   const command = program
     .command('witness')
     .argument('[action...]', '"add qnetd HOST[:PORT]", "add etcd URL...", "status" (the default) or "remove"')
-    .description('add, show or remove the witness, a third machine that picks the survivor of a split')
-    .option('--name <name>', "the pair's name at the witness (default: the node names and a random suffix)")
-    .option('--watchdog <device>', 'also set up this watchdog device, which resources other than addresses need')
-    .option('--ca <file>', "the authority that signed the server's certificate")
-    .option('--cert <file>', 'the client certificate (default for qnetd: have the server sign one, over ssh)')
-    .option('--key <file>', 'the key of the client certificate')
-    .option('--user <name>', 'etcd: log in as this user, and ask for the password')
-    .option('--password-file <file>', 'etcd: read the password from this file, or - for standard input')
-    .option('--ssh <login>', "qnetd: USER@HOST for ssh to the server's machine (default: its host)")
+    .description('add, show or remove the witness, a third machine that picks the survivor of a split');
+  withServerOptions(command, 'also use this existing watchdog device ("pairbeat add witness" finds and prepares one)')
     .option('--peer <host>', "the peer's host name for ssh (default: its node name)")
     .option('--local', 'change only this node, and print the command for the peer')
     .option('--force', 'remove the witness even if it is the last protection of a volume');
@@ -137,6 +131,17 @@ function misuseOf(
   return undefined;
 }
 
+/** Only the owner of the run directory can take the lock. The survey refuses anybody else. */
+async function withLock<Value>(
+  { runDir }: PairOptions,
+  change: () => Promise<PairResult<Value>>,
+): Promise<PairResult<Value>> {
+  const { takeLock } = await import('../../../admin/procedures/runner/activity.ts');
+  const isOwner = statSync(runDir, { throwIfNoEntry: false })?.uid === process.getuid?.();
+  const unlock = isOwner ? await takeLock(runDir) : () => {};
+  return unlock === undefined ? failure('procedure-busy', { node: hostname() }) : change().finally(unlock);
+}
+
 async function add(
   { invocation, flags, pair }: Call,
   kind: WitnessChoice['kind'],
@@ -147,16 +152,8 @@ async function add(
   const { addWitness } = await import('../../../admin/procedures/witness/add.ts');
   const localCommand = (witness: WitnessChoice): string => localAddCommand(witness, flags);
   const { name, watchdog, ssh: qnetdLogin } = flags;
-  const added = await addWitness({
-    ...pair,
-    kind,
-    addresses,
-    name,
-    watchdog,
-    qnetdLogin,
-    given: given.value,
-    localCommand,
-  });
+  const options = { ...pair, kind, addresses, name, watchdog, qnetdLogin, given: given.value, localCommand };
+  const added = await withLock(pair, () => addWitness(options));
   if (!added.ok) return failOnNode(invocation, added.problem);
   const { witness, status } = added.value;
   if (status !== undefined)
@@ -193,16 +190,11 @@ const adviceWithData = 'Add a device with "pairbeat add fencing", or a witness w
 
 async function remove({ invocation, flags, pair }: Call): Promise<number> {
   const { localRemoveCommand, removeWitness } = await import('../../../admin/procedures/witness/remove.ts');
-  const { takeLock } = await import('../../../admin/procedures/runner/activity.ts');
   async function accepts(loss: Problem): Promise<boolean> {
     if (flags.force || invocation.json) return flags.force === true;
     return isConfirmed(`${describe(loss).what}\nRemove the witness?`, pair.interrupted);
   }
-  // Only the owner of the run directory can take the lock. The survey refuses anybody else.
-  const isOwner = statSync(pair.runDir, { throwIfNoEntry: false })?.uid === process.getuid?.();
-  const unlock = isOwner ? await takeLock(pair.runDir) : () => {};
-  if (unlock === undefined) return failOnNode(invocation, { code: 'procedure-busy', fields: { node: hostname() } });
-  const removed = await removeWitness({ ...pair, accepts }).finally(unlock);
+  const removed = await withLock(pair, () => removeWitness({ ...pair, accepts }));
   if (!removed.ok) return failOnNode(invocation, removed.problem);
   const { nodes, remaining, status } = removed.value;
   const next = remaining === undefined ? {} : { onTheOtherNode: localRemoveCommand };

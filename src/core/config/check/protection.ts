@@ -50,7 +50,7 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
     return {
       state: 'CANNOT FAIL OVER',
       reason: 'with two_node off, a node that loses its peer has no quorum, and takes nothing over',
-      advice: 'set "two_node on" in pairbeat.conf on both nodes, or add a witness (pairbeat witness add)',
+      advice: 'set "two_node on" in pairbeat.conf on both nodes, or add a witness (pairbeat add witness)',
     };
   }
   const fencing = enabledFencing(configuration);
@@ -71,8 +71,8 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
       reason:
         'with stonith-enabled=false, the resources of a silent peer are started without fencing, so they can run on both nodes',
       advice: crm.awaitsFencing
-        ? `add a witness (pairbeat witness add) or fence devices (pairbeat add fencing); ${whenReady}`
-        : 'set stonith-enabled=true with a fence device for each node (pairbeat add fencing), or add a witness (pairbeat witness add)',
+        ? `add a witness (pairbeat add witness) or fence devices (pairbeat add fencing); ${whenReady}`
+        : 'set stonith-enabled=true with a fence device for each node (pairbeat add fencing), or add a witness (pairbeat add witness)',
     };
   }
   // Several links over one device share its cable.
@@ -83,8 +83,8 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
       "no fence device: after deadtime of silence, the peer's groups are started without proof that the peer has stopped",
     advice:
       devices.length > 1
-        ? `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat witness add); links over ${devices.length} devices make a split brain unlikely if they use separate cables and switches`
-        : `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat witness add), and a link over another network; with only ${devices.join()}, one broken cable causes a split brain`,
+        ? `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat add witness); links over ${devices.length} devices make a split brain unlikely if they use separate cables and switches`
+        : `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat add witness), and a link over another network; with only ${devices.join()}, one broken cable causes a split brain`,
   };
 }
 

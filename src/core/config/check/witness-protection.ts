@@ -54,7 +54,8 @@ export function witnessProtection(
     return {
       state: 'UNPROTECTED',
       reason: `${picks}, but without a watchdog nothing stops a resource other than an address on a node that hangs${knowsResources(configuration) ? '' : ' (the resources of the CIB were not examined: see "pairbeat status")'}`,
-      advice: 'add `watchdog /dev/watchdog` to ha.cf on both nodes, or a fence device (docs/configure/witness.md)',
+      advice:
+        'repeat `pairbeat add witness`, which sets up the watchdogs, or add a fence device (docs/configure/witness.md)',
     };
   const ends =
     enforcement.kind === 'watchdog' ? 'the watchdog resets the other' : 'the kernel of the other removes its addresses';

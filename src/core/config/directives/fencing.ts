@@ -91,6 +91,6 @@ export const fencingDirectives = [
     nodeLocal: false,
     usage: 'qnetd host[:port] name=name | etcd url[,url...] name=name',
     summary:
-      'A server outside the pair that picks the node that continues when the nodes lose contact. The name identifies the pair there, and no other pair may use it. The credentials are the files ca.pem, cert.pem, key.pem and user in the folder `witness` of the configuration directory. `pairbeat witness add` writes the line and the files on both nodes. docs/configure/witness.md.',
+      'A server outside the pair that picks the node that continues when the nodes lose contact. The name identifies the pair there, and no other pair may use it. The credentials are the files ca.pem, cert.pem, key.pem and user in the folder `witness` of the configuration directory. `pairbeat add witness` writes the line and the files on both nodes. docs/configure/witness.md.',
   },
 ] as const satisfies readonly Directive[];

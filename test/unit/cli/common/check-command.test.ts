@@ -91,7 +91,7 @@ describe('pairbeat check', () => {
   });
 
   const device =
-    'add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat witness add)';
+    'add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat add witness)';
   test.each([
     [
       ['bcast eth0'],

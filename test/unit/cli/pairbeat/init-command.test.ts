@@ -148,12 +148,11 @@ it('prints a next step for the login that was used, with what it needs', async (
   };
   ask.mockResolvedValue(success(status));
   const { out } = await typed(`init ${setUp.replace('beta', 'admin@192.0.2.2')}`, { SUDO_UID: '1000' });
-  expect(out).toContain('sudo pairbeat witness add qnetd HOST --peer admin@192.0.2.2 --watchdog /dev/watchdog\n');
-  expect(out).toMatch(/certificate.*ssh.*modprobe softdog/s);
+  expect(out).toContain('sudo pairbeat add witness qnetd HOST\n');
+  expect(out).toMatch(/watchdog.*certificate.*ssh/s);
   expect(out).toContain(`docs is in ${resolve(projectRoot)}.`);
-  const withoutSsh = { peer: undefined, usesSudo: false };
-  expect(outcomeText(80, { outcome: 'already-set-up', nodes: [] }, [], withoutSsh, status as never)).toContain(
-    '  pairbeat witness add qnetd HOST --local',
+  expect(outcomeText(80, { outcome: 'already-set-up', nodes: [] }, [], false, status as never)).toContain(
+    '  pairbeat add witness qnetd HOST',
   );
 });
 

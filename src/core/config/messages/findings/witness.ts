@@ -8,14 +8,14 @@ const error = { severity: 'error', heartbeat: 'ignores' } as const;
 const warning = { severity: 'warning', heartbeat: 'ignores' } as const;
 const note = { severity: 'note', heartbeat: 'ignores' } as const;
 
-const renew = (): string => 'Run `pairbeat witness add` again with the same address. It replaces the credentials.';
+const renew = (): string => 'Run `pairbeat add witness` again with the same address. It replaces the credentials.';
 
 export const witnessTexts = {
   'witness-kind': {
     ...error,
     problem: () => 'the first argument of witness must be qnetd or etcd',
     advice: () =>
-      'The forms are `witness qnetd HOST[:PORT] name=NAME` and `witness etcd URL[,URL...] name=NAME`. `pairbeat witness add` writes the line on both nodes.',
+      'The forms are `witness qnetd HOST[:PORT] name=NAME` and `witness etcd URL[,URL...] name=NAME`. `pairbeat add witness` writes the line on both nodes.',
   },
   'witness-address': {
     ...error,
@@ -29,7 +29,7 @@ export const witnessTexts = {
     ...error,
     problem: () => 'the witness line must not contain a user or a password, because it is shown in status and logs',
     advice: () =>
-      'Use `pairbeat witness add etcd URL --user NAME`, or write NAME:PASSWORD into the file witness/user (mode 0600) in the configuration directory.',
+      'Use `pairbeat add witness etcd URL --user NAME`, or write NAME:PASSWORD into the file witness/user (mode 0600) in the configuration directory.',
   },
   'witness-name': {
     ...error,
@@ -83,14 +83,13 @@ export const witnessTexts = {
     problem: ({ resource }) =>
       `the pair is UNPROTECTED: without a watchdog or a fence device, nothing stops ${resource} on a node that hangs`,
     advice: () =>
-      'Add `watchdog /dev/watchdog` to ha.cf on both nodes. A witness alone protects only a pair that runs nothing but addresses.',
+      'Repeat `pairbeat add witness`, which sets up the watchdogs. A witness alone protects only a pair that runs nothing but addresses.',
   },
   'watchdog-taken-at-reboot': {
     ...warning,
     problem: ({ value }) =>
       `systemd takes over the watchdog during a reboot (RebootWatchdogSec=${value}), so a forced reboot that hangs can keep mounts and addresses after the peer has taken over`,
-    advice: () =>
-      'Set RebootWatchdogSec=0 in /etc/systemd/system.conf on both nodes, and run `systemctl daemon-reexec`.',
+    advice: () => 'Run `pairbeat add witness` with the same address. It sets RebootWatchdogSec=0 on both nodes.',
   },
   'witness-fence-delay': {
     ...note,

@@ -1,0 +1,76 @@
+/** Decides what `pairbeat add witness` does about the watchdog, and describes the plan. */
+import { type Enforcement, worstFailoverMs } from '../../../core/config/runtime/lease-timing.ts';
+import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
+import { resetSeconds, softdog } from '../../../core/config/runtime/watchdog-driver.ts';
+import type { StatusReport } from '../../../protocol/status.ts';
+import { watchdogLink } from '../../../readiness/host/watchdog-check.ts';
+import type { Summary } from '../runner/task.ts';
+import type { WitnessChoice } from '../witness/steps.ts';
+import type { HostWatchdog } from './host-steps.ts';
+
+export interface WitnessPlan {
+  readonly witness: WitnessChoice;
+  readonly former: WitnessChoice | undefined;
+  readonly isOwnName: boolean;
+  readonly qnetdLogin: string | undefined;
+  /** The options have named credentials, which only the command itself has. */
+  readonly hasGiven: boolean;
+  /** The path for ha.cf. */
+  readonly watchdog: string | undefined;
+  readonly restarts: boolean;
+  readonly hosts: readonly (Partial<HostWatchdog> & { readonly node: string })[];
+  readonly hasOnlyAddresses: boolean;
+  readonly deadtimeMs: number;
+  readonly hasDevices: boolean;
+  /** The pair turns `stonith-enabled` on as soon as it is protected. */
+  readonly awaitsFencing: boolean;
+}
+
+/** `option` is the value of `--watchdog`. */
+export function chooseDevice(option: string | undefined, status: StatusReport): string | undefined {
+  if (option === undefined) return status.watchdog?.device ?? (status.hasOnlyAddresses ? undefined : watchdogLink);
+  return option === 'none' ? undefined : option === 'auto' ? watchdogLink : option;
+}
+
+const devicesLine =
+  'The fence devices stay in use. One that answers shortens the takeover, and one that does not can add fence_wait.';
+
+function hostLine({ node, found }: WitnessPlan['hosts'][number]): string[] {
+  if (found === undefined) return [];
+  const { driver, modules, unloaded = [] } = found;
+  if (driver.identity !== softdog.identity)
+    return [`${node} uses the watchdog ${driver.identity || modules[0] || 'that it has'}.`];
+  const hint = unloaded.map((name) => ` To use its hardware instead, run "modprobe ${name}" there first.`);
+  return [`${node} uses softdog, which cannot reset a host whose kernel hangs.${hint.join('')}`];
+}
+
+export function describePlan({ witness, former, watchdog, hosts, deadtimeMs, ...plan }: WitnessPlan): Summary {
+  const resets = hosts.flatMap(({ found }) =>
+    found ? resetSeconds(found.driver, watchdogTimeoutSeconds(deadtimeMs)) : [],
+  );
+  const enforcement: Enforcement = plan.hasOnlyAddresses
+    ? { kind: 'lifetime' }
+    : { kind: 'watchdog', timeoutMs: 1000 * Math.max(...resets) };
+  const isEnforced = plan.hasOnlyAddresses || resets.length > 0;
+  const failoverMs = isEnforced ? worstFailoverMs(deadtimeMs, enforcement, witness.kind === 'etcd') : undefined;
+  const choice = plan.hasOnlyAddresses
+    ? 'The pair has only addresses, which the kernel removes in time, so it needs no watchdog. If you will add a service, use "--watchdog auto".'
+    : 'The command sets up no watchdog. Without one, only a fence device can end the services of a node that hangs.';
+  const lines = [
+    `The witness is ${witness.kind} at ${witness.addresses.join(', ')}, where the pair has the name ${witness.name}.`,
+    ...hosts.flatMap(hostLine),
+    watchdog === undefined
+      ? choice
+      : 'The watchdog resets a node that hangs, and systemd no longer uses it. "--watchdog DEVICE" chooses another one.',
+    ...(failoverMs === undefined ? [] : [failoverLine(failoverMs)]),
+    ...(plan.hasDevices ? [devicesLine] : []),
+    'The services keep running.',
+  ];
+  const drivers = Object.fromEntries(
+    hosts.flatMap(({ node, found }) => (found ? [[node, found.driver.identity]] : [])),
+  );
+  return { lines, data: { witness, watchdog, drivers, failoverMs } };
+}
+
+export const failoverLine = (ms: number): string =>
+  `With the witness, a takeover begins at most ${Math.ceil(ms / 100) / 10} s after a node fails.`;
