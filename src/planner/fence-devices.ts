@@ -69,6 +69,7 @@ export function prepareFencing(cibReader: CibReader, cluster: ClusterState, self
       devices,
       ...(ownDevices.length === 0 ? {} : { ownDevices }),
       peerCanFence: peerDevices.length > 0,
+      peerTypes: peerDevices.map(({ device }) => device.type),
       ...settingsOf(cibReader, localDevices, peerDevices),
     },
     leftOut,

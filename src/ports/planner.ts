@@ -51,6 +51,8 @@ export interface ConfiguredFencing {
   readonly ownDevices?: readonly FenceDevice[];
   /** Whether the peer has a device that it can use against this node. */
   readonly peerCanFence: boolean;
+  /** The types of those devices. A planner of release 1.2.0 does not send them. */
+  readonly peerTypes?: readonly string[];
   readonly action?: FenceAction;
   readonly timeoutMs?: number;
   /**

@@ -19,6 +19,8 @@ export interface ProveReport {
     readonly reason: string;
     readonly advice: string;
   };
+  /** Names the losses that no fence device can confirm, even if they were accepted. */
+  readonly fencingGap?: string;
   /** Each simulated failure has a seed, from which it can be repeated. `failures` is their number. */
   readonly firstSeed: number;
   readonly failures: number;

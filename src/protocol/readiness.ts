@@ -32,8 +32,13 @@ export interface ReadinessFinding extends Finding {
   readonly folder?: string;
 }
 
-/** The codes that are not the name of a check. */
-export const findingCodes = { disk: 'disk', compose: 'compose', failingCheck: 'check' } as const;
+/** The codes that other parts test for. */
+export const findingCodes = {
+  disk: 'disk',
+  compose: 'compose',
+  failingCheck: 'check',
+  acceptedGaps: 'accepted-gaps',
+} as const;
 
 /** The findings with these codes quote a failure. The text of every other one has its own remedy. */
 export const lacksRemedy = (code = ''): boolean =>

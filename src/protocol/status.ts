@@ -52,6 +52,17 @@ export interface StatusReport {
   /** Whether the pair is healthy, degraded or down, with the reasons. */
   readonly condition?: ConditionReport;
   readonly protection: { readonly state: Protection; readonly reason: string; readonly advice: string };
+  /** Present while the peer is up, if all fence devices of a node would fail with it and no witness covers that. */
+  readonly fencingGaps?: {
+    readonly losses: readonly {
+      readonly node: string;
+      readonly name: string;
+      readonly isAccepted: boolean;
+      readonly text: string;
+    }[];
+    /** The line under PROTECTED. It leaves out the accepted losses. */
+    readonly warning?: string;
+  };
   /** The mode that ha.cf selects. */
   readonly resourceManager?: 'haresources' | 'crm';
   /** The classes of groups that run on this node, as `cl_status rscstatus` prints them. */

@@ -3,6 +3,7 @@
  * files, and in crm mode the CIB, and applies the peer's copy of them if that differs. Then it either tries many simulated failures and returns
  * a report, or replays one seed and returns its timeline.
  */
+
 import { success } from '../core/base/result.ts';
 import { maskText } from '../core/base/secret.ts';
 import { withOwnSecrets } from '../core/config/masked-lines.ts';
@@ -10,6 +11,7 @@ import { differenceOf } from '../core/node/membership/configuration-difference.t
 import type { ProveAnswer, ProveQuestion } from '../protocol/prove-report.ts';
 import { loadCib } from './crm/load-cib.ts';
 import { untried } from './crm/not-simulated.ts';
+import { configuredGapText } from './gaps.ts';
 import { loadPair } from './load-pair.ts';
 import { withPeerCopy } from './peer-copy.ts';
 import { prove, traceSeed } from './prove.ts';
@@ -47,11 +49,13 @@ export async function proveDirectory(directory: string, question: ProveQuestion)
     ...(crm && { remedies: crm.remedies }),
   });
   const cibSummary = crm && { ...crm.summary, notSimulated: [...crm.summary.notSimulated, ...untried(pair, seeds)] };
+  const fencingGap = configuredGapText((crm?.views ?? views)[0]);
   const report = {
     directory,
     nodes: pair.names,
     onlyThere,
     protection,
+    ...(fencingGap && { fencingGap }),
     ...results,
     ...(cibSummary && { cib: cibSummary }),
   };

@@ -1,7 +1,9 @@
 /** The checks of a node. A blocker hides the later findings about the same resource, so causes come before their effects. */
+
 import type { Check } from './check.ts';
 import { containersCheck, imagesCheck } from './containers/check.ts';
 import { untiedMountsCheck } from './data/used-mounts.ts';
+import { acceptedGapsCheck } from './host/accepted-gaps-check.ts';
 import { agentsCheck } from './host/agents-check.ts';
 import { bootCheck } from './host/boot-check.ts';
 import { cronCheck } from './host/cron-check.ts';
@@ -31,6 +33,7 @@ export const checks: readonly Check[] = [
   pathsCheck,
   bootCheck(),
   watchdogCheck(),
+  acceptedGapsCheck,
   taskCheck,
   filesCheck,
   webCheck,

@@ -32,6 +32,7 @@ export function withFencing(configuration: Configuration, cluster: ConfiguredFen
             ...(ownDevices.length === 0 ? {} : { ownDevices }),
             lines: fencing?.lines ?? [],
             peerCanFence,
+            ...(cluster.peerTypes && { peerTypes: [...cluster.peerTypes, ...(fencing?.peerTypes ?? [])] }),
           },
         }
       : {}),

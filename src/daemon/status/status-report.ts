@@ -40,6 +40,7 @@ import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts
 import type { MachineSupervision } from '../supervision/machine-supervision.ts';
 import { checkTroubles } from './check-report.ts';
 import { absenceProof, fencingReport } from './fencing-report.ts';
+import { gapReport } from './gap-report.ts';
 import type { Mask } from './model-replication.ts';
 import { wantedRoleOf } from './model-resources.ts';
 import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
@@ -106,6 +107,19 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),
   }));
   const recipients = configuration.alerting.targets.map((target) => describeAlertTarget(target).replace('alert_', ''));
+  // The model with its verdict, and `condition` and `protection`, which follow from it.
+  const models = bothModels({
+    engine,
+    nodes,
+    alarms: alarms.map(({ problem }) => problem),
+    groups,
+    outline,
+    outlook,
+    troubles: inputs.troubles,
+    readiness: inputs.readiness,
+    mask: inputs.maskOutput,
+    nowUs,
+  });
   return {
     apiVersion: '1',
     product: { name: 'pairbeat', version: inputs.version },
@@ -124,19 +138,8 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
       // With `status_exit_code zero`, `pairbeat status` exits with 0 whatever the health of the pair.
       ...(configuration.tuning.statusExitCode === 'zero' ? { statusExitCode: 'zero' } : {}),
     },
-    // The model with its verdict, and `condition` and `protection`, which follow from it.
-    ...bothModels({
-      engine,
-      nodes,
-      alarms: alarms.map(({ problem }) => problem),
-      groups,
-      outline,
-      outlook,
-      troubles: inputs.troubles,
-      readiness: inputs.readiness,
-      mask: inputs.maskOutput,
-      nowUs,
-    }),
+    ...models,
+    ...gapReport(inputs, models.protection.state),
     resourceManager: configuration.resourceManager,
     // What `cl_status rscstatus` prints: local, foreign, all, none or transition.
     resourceStatus: resourceClass(node),

@@ -25,6 +25,8 @@ import { curesAmong, describeRemedies, statementsOf } from './try-remedies.ts';
 export interface LoadedCib {
   readonly pair: UserPair;
   readonly protection: ConfiguredProtection;
+  /** The files with the user's CIB, without any assumed change. */
+  readonly views: Views;
   readonly summary: ProvedCib;
   readonly remedies: CrmRemedies;
   /** The values that the output must not contain. */
@@ -98,6 +100,7 @@ export async function loadCib(files: Views, access: CibAccess | undefined): Prom
   return success({
     pair: tried.pair,
     protection: protectionOf(own),
+    views: own.views,
     summary: {
       source,
       neverStarted: stopped

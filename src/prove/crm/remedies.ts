@@ -140,8 +140,8 @@ function quorum(built: BuiltPair): CrmRemedy[] {
 
 function secondDevices(built: BuiltPair): CrmRemedy[] {
   const { views, pair } = built;
-  const targets = views.flatMap((view, index) =>
-    view.fencing?.devices.length === 1 ? [views[1 - index]!.localNode] : [],
+  const targets = pair.names.filter(
+    (name, index) => views[1 - index]!.fencing?.devices.length === 1 || pair.failWithDevices?.includes(name),
   );
   return [
     {

@@ -39,16 +39,18 @@ const lostWithDevice: FailureKind = {
   name: 'fence-device-dead',
   title: 'a node and its first fence device lost power and did not come back',
   applies: ({ setup }) => setup.fencing !== undefined,
-  draw: (_draw, context) => ({
-    description: `${context.nameOf(context.activeNode)} and its first fence device lost power for good`,
-    faults: [
-      context.fault('fenceUnreachable', {
-        devices: context.fenceDevicesOf(context.standbyNode).slice(0, 1),
-        paths: [],
-      }),
-      context.fault('powerLoss', { nodes: [context.activeNode] }, 10),
-    ],
-  }),
+  draw: (_draw, context) => {
+    const name = context.nameOf(context.activeNode);
+    const all = context.fenceDevicesOf(context.standbyNode);
+    const devices = context.pair.failWithDevices?.includes(name) ? all : all.slice(0, 1);
+    return {
+      description: `${name} and ${devices.length > 1 ? 'all its fence devices' : 'its first fence device'} lost power for good`,
+      faults: [
+        context.fault('fenceUnreachable', { devices, paths: [] }),
+        context.fault('powerLoss', { nodes: [context.activeNode] }, 10),
+      ],
+    };
+  },
 };
 
 /** Many of the cuts in `every-network-cut` end before the deadtime. This one never does, so a few trials are enough. */

@@ -98,6 +98,7 @@ function Facts({ status, nowMs }: { readonly status: StatusReport; readonly nowM
       {protection.state === 'UNPROTECTED' && !isListed && (
         <Reason text={protection.reason} advice={protection.advice} />
       )}
+      {status.fencingGaps?.warning && <p class="reason">{status.fencingGaps.warning}</p>}
       <ul class="facts">
         <li title={protection.reason}>
           <State tone={protectionTones[protection.state]} text={protection.state} />

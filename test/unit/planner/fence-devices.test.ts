@@ -98,7 +98,11 @@ describe('the cluster options', () => {
   });
 
   it('set nothing unless they are configured', () => {
-    expect(fencingOf(devices).fencing).toEqual({ devices: expect.any(Array), peerCanFence: true });
+    expect(fencingOf(devices).fencing).toEqual({
+      devices: expect.any(Array),
+      peerCanFence: true,
+      peerTypes: ['fence_ipmilan'],
+    });
   });
 
   it('delay the node whose device has a delay, and not its peer', () => {

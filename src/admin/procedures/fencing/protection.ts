@@ -12,5 +12,6 @@ export async function reportProtection(context: TaskContext, expected: string): 
   const status = await context.pair.status();
   if (!status.ok) return { lines: ['"pairbeat status" shows the protection.'], data: {} };
   const { state, reason, advice } = status.value.protection;
-  return { lines: [`${state}: ${reason} ${advice}`.trim()], data: { protection: state } };
+  const gap = status.value.fencingGaps?.warning;
+  return { lines: [`${state}: ${reason} ${advice}`.trim(), ...(gap ? [gap] : [])], data: { protection: state } };
 }

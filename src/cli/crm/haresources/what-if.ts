@@ -7,6 +7,7 @@ import type { GroupReport, StatusReport } from '../../../protocol/status.ts';
 import type { Call } from '../context/command.ts';
 import { linkDownOutcome } from '../preview/link-outcome.ts';
 import {
+  gapLines,
   nodeDownOutcome,
   noFencingWarning,
   nowhereLines,
@@ -28,7 +29,8 @@ export function whatIfForGroups(call: Call, status: StatusReport): number {
   const [event = '', subject = ''] = call.words;
   const outcome = outcomeOf(status, event, subject);
   if (!outcome.ok) return call.refuse(outcome.problem);
-  const { lostNode, lines: notes, down: stopped = [] } = outcome.value;
+  const { lostNode, down: stopped = [] } = outcome.value;
+  const notes = [...outcome.value.lines, ...(event === 'node-down' ? gapLines(status, lostNode ?? '') : [])];
   const { actions, down, lines } =
     lostNode === undefined ? { actions: [], down: stopped, lines: nowhereLines(stopped) } : lossOf(status, lostNode);
   const text = [...notes, ...lines].map((line) => `${line}\n`).join('');

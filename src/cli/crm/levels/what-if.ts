@@ -32,6 +32,7 @@ import { linkDownOutcome } from '../preview/link-outcome.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
 import { liveResources } from '../preview/replication.ts';
 import {
+  gapLines,
   nodeDownOutcome,
   noFencingWarning,
   nowhereLines,
@@ -111,12 +112,14 @@ async function outcomeOf({ context }: Call, event: string, subject: string): Pro
       ? await ask(context.system.directories.runDir, 'status', {})
       : failure('what-if-needs-cluster', { event });
   const witness = status.ok ? status.value.witness : undefined;
-  if (event === 'node-down')
-    return success(
-      status.ok && witness && witness.fallback !== 'active'
-        ? nodeDownOutcome(status.value, witness, subject)
-        : undefined,
-    );
+  if (event === 'node-down') {
+    if (!status.ok) return success(undefined);
+    const outcome =
+      witness && witness.fallback !== 'active' ? nodeDownOutcome(status.value, witness, subject) : undefined;
+    const gaps = gapLines(status.value, subject);
+    if (gaps.length === 0) return success(outcome);
+    return success({ ...(outcome ?? { lostNode: subject }), lines: [...(outcome?.lines ?? []), ...gaps] });
+  }
   if (event === 'link-down') {
     const hasLinks = status.ok && status.value.nodes.some(({ links }) => links.length > 0);
     return hasLinks ? linkDownOutcome(status.value, subject) : success(anyLinkOutcome(subject));

@@ -21,6 +21,10 @@ export const nowhereLines = (ids: readonly string[]): string[] =>
 export const noFencingWarning =
   'Fencing is off: if the node is only cut off and not down, its resources run on both nodes until the link is back.';
 
+/** An accepted gap is named too, because it still decides the outcome. */
+export const gapLines = ({ fencingGaps }: StatusReport, lost: string): string[] =>
+  fencingGaps?.losses.flatMap(({ node, text }) => (node === lost.toLowerCase() ? text : [])) ?? [];
+
 export function nodeDownOutcome(status: StatusReport, witness: WitnessReport, lost: string): Outcome {
   const node = witness.nodes.find(({ name }) => name.toLowerCase() === lost.toLowerCase());
   const survivor = witness.nodes.find((other) => other !== node)?.name ?? '';

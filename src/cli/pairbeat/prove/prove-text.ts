@@ -42,6 +42,7 @@ export function proveText(terminal: Terminal, report: ProveReport, cibFiles: rea
     protection.state === 'CANNOT FAIL OVER'
       ? line(`${protection.state}: ${protection.reason}. To improve: ${protection.advice}`, '  ', '')
       : '',
+    line(report.fencingGap ?? '', '  ', ''),
     ranTwice.length > 0 ? doubleRunsText(terminal, report, line) : `${paint(terminal, 'good', 'NOTHING RAN TWICE')}\n`,
     // In crm mode, the preventions also answer the later sections, so they follow them.
     ...(cib === undefined ? preventions : []),

@@ -1,8 +1,10 @@
 /** `pairbeat readiness`: checks both nodes now, and accepts intended differences between them. */
+
 import { Argument, type Command, Option } from 'commander';
 import { acceptDifferences, checkReadiness } from '../../../admin/readiness.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { gapNames } from '../../../core/config/fencing/fencing-gap.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { conditionCodes } from '../../../protocol/exit-codes.ts';
@@ -21,11 +23,20 @@ interface Options extends CommonOptions {
   readonly judgeData?: boolean;
 }
 
+/** The names that only `--always` accepts, each with the subject of its warning. */
+const lastingItems: ReadonlyMap<string, string> = new Map([
+  [bootItem, `${bootItem} is not enabled at boot`],
+  ...gapNames.map((name) => [name, `the fencing does not cover ${name}`] as const),
+]);
+
 export function addReadiness(program: Command, session: Session): void {
   const command = program
     .command('readiness')
     .addArgument(new Argument('[action]', 'accept differences between the hosts').choices(['accept']))
-    .argument('[names...]', `the files, folders or settings to accept (default: all that differ), or ${bootItem}`)
+    .argument(
+      '[names...]',
+      `the files, folders or settings to accept (default: all that differ), or ${[...lastingItems.keys()].join(', ')}`,
+    )
     .option('--always', 'with accept: also accept later changes of the named items, or the loss of their data')
     .addOption(new Option('--undo', 'with accept: report the differences again').conflicts('always'))
     .option('--no-rehearsal', 'do not rehearse the takeover first, although the pair does so by itself')
@@ -90,13 +101,15 @@ async function check(
 
 function lastingText(scope: 'always' | 'none', names: readonly string[]): string {
   if (names.length === 0) return 'Nothing is accepted now. The status again reports the findings that were accepted.';
-  const items = names.filter((name) => name !== bootItem).join(', ');
+  const items = names.filter((name) => !lastingItems.has(name)).join(', ');
   const [ofItems, warns] =
     scope === 'always'
       ? [`The hosts may now always differ in ${items}. Any data there stays behind in a failover.`, 'no longer warns']
       : [`No difference in ${items} is accepted now.`, 'warns again'];
-  const ofBoot = `The status ${warns} if ${bootItem} is not enabled at boot.`;
-  return [...(items === '' ? [] : [ofItems]), ...(names.includes(bootItem) ? [ofBoot] : [])].join(' ');
+  const ofOthers = [...lastingItems].flatMap(([name, what]) =>
+    names.includes(name) ? `The status ${warns} if ${what}.` : [],
+  );
+  return [...(items === '' ? [] : [ofItems]), ...ofOthers].join(' ');
 }
 
 const presentText = (accepted: readonly string[]): string =>
@@ -115,11 +128,11 @@ async function accept(
   if (always && names.length === 0)
     return failure('usage', { reason: '--always needs the name of a file, folder or setting.' });
   const scope = always ? 'always' : undo ? 'none' : 'present';
-  if (scope === 'present' && names.includes(bootItem))
-    return failure('usage', { reason: `To accept that ${bootItem} is not enabled at boot, add --always.` });
+  const lasting = names.map((name) => lastingItems.get(name)).find(Boolean);
+  if (scope === 'present' && lasting) return failure('usage', { reason: `To accept that ${lasting}, add --always.` });
   const accepted = await acceptDifferences(runDir, { scope, names });
   if (!accepted.ok) return accepted;
-  if (always && accepted.value.length === 0 && names.some((name) => name !== bootItem))
+  if (always && accepted.value.length === 0 && names.some((name) => !lastingItems.has(name)))
     warn(
       invocation,
       'no present difference has such a name. Files need their full path, as "pairbeat readiness" lists it.',

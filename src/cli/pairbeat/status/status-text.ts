@@ -82,7 +82,7 @@ const protectionTone: Readonly<Record<Protection, Tone>> = {
 };
 
 /** Formats whether the pair could fail over now, and whether that would be safe from running a resource twice. */
-function protectionText(terminal: Terminal, { protection, cluster }: StatusReport): string {
+function protectionText(terminal: Terminal, { protection, cluster, fencingGaps }: StatusReport): string {
   // Below DOWN, the bare word would read as a second verdict on the service.
   const label = cluster?.verdict.state === 'down' && protection.state === 'PROTECTED' ? 'Failover: ' : '';
   const head = `${label}${paint(terminal, protectionTone[protection.state] ?? 'bad', protection.state)}\n`;
@@ -92,7 +92,8 @@ function protectionText(terminal: Terminal, { protection, cluster }: StatusRepor
     .slice(0, conditionsShown)
     .map(({ text, advice }) => wrap(text, terminal.columns, '  ') + wrap(advice, terminal.columns, '     ', '  -> '));
   const more = reasons.length - conditionsShown;
-  return head + lines.join('') + (more > 0 ? `  and ${more} more\n` : '');
+  const gap = wrap(fencingGaps?.warning ?? '', terminal.columns, '  ');
+  return head + lines.join('') + (more > 0 ? `  and ${more} more\n` : '') + gap;
 }
 
 /** This alarm is omitted, because the first lines already report it. */

@@ -32,9 +32,10 @@ export function fencingOf(haCf: ParsedDirectives, host: HostFacts): { readonly f
   const peer = peerOf(haCf, host);
   const usable = haCf.fenceLines.filter((line) => isUsable(line, self, peer));
   const ownDevices = devicesOf(unfencingLines(haCf, self, peer), self, peer);
-  const peerCanFence = peer !== undefined && haCf.fenceLines.some((line) => letsPeerFence(line, self, peer));
+  const ofPeer = haCf.fenceLines.filter((line) => peer !== undefined && letsPeerFence(line, self, peer));
+  const byPeer = { peerCanFence: ofPeer.length > 0, peerTypes: ofPeer.map(({ type }) => type) };
   const devices = devicesOf(usable, self, peer);
-  return { fencing: { devices, ...(ownDevices.length === 0 ? {} : { ownDevices }), lines, peerCanFence } };
+  return { fencing: { devices, ...(ownDevices.length === 0 ? {} : { ownDevices }), lines, ...byPeer } };
 }
 
 /** Returns the lines with which this node may have to unfence itself. */

@@ -48,6 +48,8 @@ export interface FencingConfiguration {
   readonly lines: readonly string[];
   /** True if the same lines give the peer a device with which it can fence this node. */
   readonly peerCanFence: boolean;
+  /** The types of those devices. */
+  readonly peerTypes?: readonly string[];
 }
 
 /**

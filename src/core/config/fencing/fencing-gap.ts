@@ -1,0 +1,52 @@
+/**
+ * Finds the nodes whose fence devices all fail together with them, so that nothing confirms such a loss. Devices are
+ * recognised by their type. One of an unknown type counts as independent, so that no gap is claimed without reason.
+ */
+import type { NodeName } from '../../base/types.ts';
+import type { Configuration } from '../configuration.ts';
+import { fenceProgramOf } from './fence-device.ts';
+
+/** `pairbeat readiness accept --always` stores these names, so they must stay. */
+export const gapNames = ['power-loss', 'hypervisor-loss'] as const;
+
+export type GapName = (typeof gapNames)[number];
+
+/** What the witness does for the loss of a node. `away`: the pair has fallen back on its fence devices. */
+export type WitnessCover = 'covers' | 'none' | 'unenforced' | 'away';
+
+export interface FencingGap {
+  readonly node: NodeName;
+  readonly name: GapName;
+  readonly witness: Exclude<WitnessCover, 'covers'>;
+}
+
+/** The manager of a blade chassis is left out, because it outlives a blade. */
+const ownBmc =
+  /^(fence_)?(ipmi(lan(plus)?)?|redfish|ilo(\d?(_ssh)?|_mp)|riloe|i?drac\d?|imm|amt(_ws)?|alom|rs[ab]|ibmrsa(-telnet)?)$/;
+
+/** A Proxmox cluster, a Xen pool and vCenter pass the request to the guest's hypervisor, so they need it too. */
+const ownHypervisor = /^(fence_)?(virsh|virt|xvm|libvirt|vbox|pve|vmware(_soap|_rest)?|vcenter|xen0|xenapi|ldom)$/;
+
+/** The first confirms only a kernel crash, and the second asks an operator. */
+const neverConfirms = /^(fence_kdump|meatware)$/;
+
+export function fencingGaps(
+  { fencing, crm, localNode, nodes }: Pick<Configuration, 'fencing' | 'crm' | 'localNode' | 'nodes'>,
+  coverOf: (lost: NodeName) => WitnessCover,
+): FencingGap[] {
+  if (fencing === undefined || crm?.requiresFencing === false) return [];
+  return nodes.toSorted().flatMap((node) => {
+    const name = gapOf(node === localNode ? (fencing.peerTypes ?? []) : fencing.devices.map(({ type }) => type));
+    const witness = coverOf(node);
+    return name === undefined || witness === 'covers' ? [] : [{ node, name, witness }];
+  });
+}
+
+/** Any one of `types` can fence the node. A level has the type `A+B`, and needs all of its devices. */
+function gapOf(types: readonly string[]): GapName | undefined {
+  const has = (level: readonly string[], kind: RegExp): boolean => level.some((program) => kind.test(program));
+  const levels = types.map((type) => type.split('+').map(fenceProgramOf)).filter((one) => !has(one, neverConfirms));
+  const onHardware = levels.filter((level) => !has(level, ownHypervisor));
+  if (levels.length === 0 || !onHardware.every((level) => has(level, ownBmc))) return undefined;
+  return onHardware.length === 0 ? 'hypervisor-loss' : 'power-loss';
+}
