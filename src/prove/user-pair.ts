@@ -7,7 +7,6 @@
 import { mapNonEmpty } from '../core/base/non-empty.ts';
 import type { NodeName } from '../core/base/types.ts';
 import type { Configuration, GroupConfiguration } from '../core/config/configuration.ts';
-import { fencingGaps } from '../core/config/fencing/fencing-gap.ts';
 import { guardianMarginMs } from '../core/config/runtime/guardian-margin.ts';
 import { isAddressResource } from '../core/network/view.ts';
 import type { FenceSetup } from '../simulator/world/fence-devices.ts';
@@ -30,8 +29,6 @@ export interface UserPair {
   readonly setup: Setup;
   /** What the simulation needs of the CIB. It is absent in haresources mode. */
   readonly crm?: CrmModel;
-  /** The nodes whose fence devices all fail with them, whether or not a witness covers that. */
-  readonly failWithDevices?: readonly string[];
   /** The networks that carry heartbeats. */
   readonly networks: readonly Network[];
   /**
@@ -57,7 +54,6 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
   return {
     names,
     networks,
-    failWithDevices: fencingGaps(first, () => 'none').map(({ node }) => node),
     setup: {
       // `plainSetup` has the simulator's defaults, and `tuning` the settings of pairbeat.conf.
       ...plainSetup,

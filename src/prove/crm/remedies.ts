@@ -12,6 +12,7 @@ import { newId } from '../../core/cib/ids.ts';
 import type { Clone, Group, NvSet, Primitive } from '../../core/cib/model.ts';
 import { infinity, parseDurationMs, parseScore } from '../../core/cib/values.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { gapOf } from '../../core/config/fencing/fencing-gap.ts';
 import { primitivesById } from '../../planner/status-section.ts';
 import type { Setback } from '../../protocol/prove-report.ts';
 import { type Remedy, witnessRemedies } from '../remedies.ts';
@@ -140,8 +141,8 @@ function quorum(built: BuiltPair): CrmRemedy[] {
 
 function secondDevices(built: BuiltPair): CrmRemedy[] {
   const { views, pair } = built;
-  const targets = pair.names.filter(
-    (name, index) => views[1 - index]!.fencing?.devices.length === 1 || pair.failWithDevices?.includes(name),
+  const targets = views.flatMap(({ fencing }, index) =>
+    fencing?.devices.length === 1 || gapOf(fencing?.devices) ? [views[1 - index]!.localNode] : [],
   );
   return [
     {

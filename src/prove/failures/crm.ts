@@ -6,7 +6,9 @@
  * `context.victims` has the resources and Promoted roles on the active node. Starting a role promotes, and stopping it
  * demotes.
  */
+
 import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { gapOf } from '../../core/config/fencing/fencing-gap.ts';
 import type { Machine } from '../../simulator/world/machine.ts';
 import type { World } from '../../simulator/world/world.ts';
 import { bothNodes, type FailureContext, type FailureKind, seconds } from '../failure.ts';
@@ -42,7 +44,8 @@ const lostWithDevice: FailureKind = {
   draw: (_draw, context) => {
     const name = context.nameOf(context.activeNode);
     const all = context.fenceDevicesOf(context.standbyNode);
-    const devices = context.pair.failWithDevices?.includes(name) ? all : all.slice(0, 1);
+    const { fencing } = context.setup.daemonSettings![context.pair.names.findIndex((other) => other !== name)]!;
+    const devices = gapOf(fencing?.devices) === undefined ? all.slice(0, 1) : all;
     return {
       description: `${name} and ${devices.length > 1 ? 'all its fence devices' : 'its first fence device'} lost power for good`,
       faults: [

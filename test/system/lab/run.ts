@@ -22,6 +22,7 @@ import { differenceTests } from './difference.lab.test.ts';
 import { drillTests } from './drill.lab.test.ts';
 import { failureTests } from './failures.lab.test.ts';
 import { fencingTests } from './fencing.lab.test.ts';
+import { fencingGapTests } from './fencing-gap.lab.test.ts';
 import { hostileAgentTests } from './hostile/agents.lab.test.ts';
 import { exhaustionTests } from './hostile/exhaustion.lab.test.ts';
 import { floodTests } from './hostile/flood.lab.test.ts';
@@ -95,6 +96,7 @@ const allTests = [
   ...checkTests,
   ...cloneKindTests,
   ...storageFencingTests,
+  ...fencingGapTests,
   ...alone(chaosTests),
   ...recorderTests,
   ...pageCommandTests,

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { eventually, expectTrue } from '../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { type Lab, type LabOptions, seedHosts } from '../../../src/demo/lab/lab.ts';
+import { fenceLab } from '../../../src/demo/lab/lab-fence-scripts.ts';
 import { Pair } from '../../../src/demo/lab/pair.ts';
 import { installPowerSwitch } from '../../../src/demo/lab/power-switch.ts';
 import { seedAddress, seedConfiguration } from '../../../src/demo/lab/seed.ts';
@@ -28,6 +29,8 @@ export interface ClusterOptions {
   readonly deadtimeMs?: number;
   /** Without fencing, both nodes survive a split. */
   readonly hasFencing?: boolean;
+  /** The name under which the agent of the lab's switch is installed. */
+  readonly fenceAgent?: string;
   /** Further lines of haresources, or further resources of the CIB. */
   readonly resources?: string;
   /** Further lines of pairbeat.conf. */
@@ -60,21 +63,25 @@ const fenceDevice = `<primitive id="switch" class="stonith" type="fence_lab"><in
   <nvpair id="switch-hosts" name="pcmk_host_list" value="node1 node2"/>
   <nvpair id="switch-password" name="password" value="${planted('fence')}"/></instance_attributes></primitive>`;
 
-function cibOf({ hasFencing = true, resources = '' }: ClusterOptions): string {
+function cibOf({ hasFencing = true, fenceAgent = 'fence_lab', resources = '' }: ClusterOptions): string {
   const preference = '<rsc_location id="prefer-node1" rsc="web" node="node1" score="100"/>';
   return cib()
     .replace('id="www" class="heartbeat" type="httpd"', 'id="shop" class="heartbeat" type="shop"')
     .replace('<op id="www-m"', '<op id="www-s" name="start" interval="0" timeout="600s"/>$&')
     .replace('name="stonith-enabled" value="false"', `name="stonith-enabled" value="${hasFencing}"`)
-    .replace('</resources>', () => `${hasFencing ? fenceDevice : ''}${resources}</resources>`)
+    .replace(
+      '</resources>',
+      () => `${hasFencing ? fenceDevice.replace('fence_lab', fenceAgent) : ''}${resources}</resources>`,
+    )
     .replace('<constraints/>', `<constraints>${preference}</constraints>`);
 }
 
 /** Starts both daemons, and waits until node1 runs `shop`. */
 export async function startCluster(lab: Lab, mode: Mode, options: ClusterOptions = {}): Promise<Cluster> {
   const { hasFencing = true, resources = '', pairbeatConf = '', deadtimeMs = 120_000 } = options;
-  const power = installPowerSwitch(lab);
-  const fencing = hasFencing ? [power.line('agent', `password=${planted('fence')}`)] : [];
+  const { fenceAgent = 'fence_lab' } = options;
+  installPowerSwitch(lab);
+  const fencing = hasFencing ? [`stonith_host * ${fenceAgent} password=${planted('fence')}`] : [];
   const seed = {
     keepaliveMs,
     deadtimeMs,
@@ -90,6 +97,7 @@ export async function startCluster(lab: Lab, mode: Mode, options: ClusterOptions
     // The seed's ping nodes do not exist in this lab.
     host.writeFile('ha.cf', seedConfiguration(seed).haCf.replace(/^ping.*\n/gm, ''));
     host.writeFile('resource.d/shop', shopScript, 0o755);
+    host.writeFile(`stonith/${fenceAgent}`, fenceLab, 0o755);
     if (mode === 'crm') writeCib(host, cibOf(options));
     options.prepare?.(host);
   }

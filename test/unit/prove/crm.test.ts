@@ -66,6 +66,21 @@ const ping =
   'primitive ping ocf:pacemaker:ping params host_list=192.168.1.1 op monitor interval=10s\nclone pings ping\n';
 const files = 'primitive files Filesystem params device=/dev/sdb directory=/srv fstype=ext4 op monitor interval=10s\n';
 
+describe('the loss that no fence device confirms', () => {
+  const etcd = { 'pairbeat.conf': 'witness etcd http://192.168.1.9:2379 name=web\n' };
+  const inFiles = { 'ha.cf': `${haCf}stonith_host * fence_virsh ip=a\n`, haresources: 'alpha 192.168.1.100/24/eth0\n' };
+
+  it.each([
+    ['BMCs', site, {}, expect.stringMatching(/a node loses its power.*add witness/)],
+    ['a witness that lacks watchdogs', site, etcd, expect.stringMatching(/loses its power.*a watchdog/)],
+    ['a witness and only an address', devices + vip, etcd, undefined],
+    ['guests in haresources mode', '', inFiles, expect.stringMatching(/hypervisor of a node/)],
+  ])('is reported as in the status, with %s', async (_, cib, texts, text) => {
+    const answer = await ask(cib, cib === '' ? { cib: access() } : {}, texts);
+    expect(answer.ok && 'protection' in answer.value && answer.value.fencingGap).toEqual(text);
+  });
+});
+
 describe('a bad result', () => {
   it.each<[remedy: string, cib: string, kind: string, result: BadResult, trials: number, settings?: string]>([
     ['property stonith-enabled=true', `${web}property stonith-enabled=false\n`, 'long-split', 'ran-twice', 1],
@@ -90,6 +105,13 @@ describe('a bad result', () => {
     ],
     ['property no-quorum-policy=ignore', site, 'node-lost-for-good', 'stayed-down', 1, 'two_node off\n'],
     ['primitive fence-alpha-pdu', site, 'fence-device-dead', 'stayed-down', 1],
+    [
+      'primitive fence-alpha-pdu',
+      `${site}primitive again stonith:fence_redfish\n`,
+      'fence-device-dead',
+      'stayed-down',
+      1,
+    ],
     ['location site-connected site rule -inf', site + ping, 'uplink-lost', 'stayed-down', 1],
     ['colocation vip-with-web inf: vip web', devices + vip + web, 'clock-jumped', 'ran-apart', 1],
     [

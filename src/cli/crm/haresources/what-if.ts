@@ -29,12 +29,11 @@ export function whatIfForGroups(call: Call, status: StatusReport): number {
   const [event = '', subject = ''] = call.words;
   const outcome = outcomeOf(status, event, subject);
   if (!outcome.ok) return call.refuse(outcome.problem);
-  const { lostNode, down: stopped = [] } = outcome.value;
-  const notes = [...outcome.value.lines, ...(event === 'node-down' ? gapLines(status, lostNode ?? '') : [])];
+  const { lostNode, lines: notes, down: stopped = [], gaps = [] } = outcome.value;
   const { actions, down, lines } =
     lostNode === undefined ? { actions: [], down: stopped, lines: nowhereLines(stopped) } : lossOf(status, lostNode);
-  const text = [...notes, ...lines].map((line) => `${line}\n`).join('');
-  return call.answer({ event, subject, actions, outages: [], down, notes }, text);
+  const text = [...notes, ...lines, ...gaps].map((line) => `${line}\n`).join('');
+  return call.answer({ event, subject, actions, outages: [], down, notes: [...notes, ...gaps] }, text);
 }
 
 function outcomeOf(status: StatusReport, event: string, subject: string): Result<Outcome> {
@@ -42,7 +41,9 @@ function outcomeOf(status: StatusReport, event: string, subject: string): Result
   switch (event) {
     case 'node-down': {
       const node = requirePairNode(status, subject);
-      return node.ok ? success(nodeOutcome(status, node.value.name)) : node;
+      return node.ok
+        ? success({ ...nodeOutcome(status, node.value.name), gaps: gapLines(status, node.value.name) })
+        : node;
     }
     case 'link-down':
       return linkDownOutcome(status, subject);

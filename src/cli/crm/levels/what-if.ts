@@ -56,7 +56,7 @@ export const whatIf: Command = {
     if (!now.ok) return call.refuse(now.problem);
     const outcome = await outcomeOf(call, event, subject);
     if (!outcome.ok) return call.refuse(outcome.problem);
-    const { lostNode, lines: remarks = [], down: stopped = [] } = outcome.value ?? {};
+    const { lostNode, lines: remarks = [], down: stopped = [], gaps = [] } = outcome.value ?? {};
     const lost = event === 'node-down' ? subject : lostNode;
     const unsafe = lost === undefined ? [] : unsafeMoves(await liveResources(call), lost.toLowerCase());
     const notes = [...remarks, ...unsafe.map((move) => describe(move).what)];
@@ -96,7 +96,9 @@ export const whatIf: Command = {
       ...reasons.map(({ sentence }) => `  ${sentence}`),
       ...[...advices].map((advice) => `  -> ${advice}`),
       ...(cluster.options.fencing || event !== 'node-down' || outcome.value !== undefined ? [] : [noFencingWarning]),
+      ...gaps,
     ];
+    notes.push(...gaps);
     return call.answer(
       { event, subject, actions, outages, down, ...(notes.length === 0 ? {} : { notes }) },
       lines.map((line) => `${line}\n`).join(''),
@@ -117,8 +119,7 @@ async function outcomeOf({ context }: Call, event: string, subject: string): Pro
     const outcome =
       witness && witness.fallback !== 'active' ? nodeDownOutcome(status.value, witness, subject) : undefined;
     const gaps = gapLines(status.value, subject);
-    if (gaps.length === 0) return success(outcome);
-    return success({ ...(outcome ?? { lostNode: subject }), lines: [...(outcome?.lines ?? []), ...gaps] });
+    return success(gaps.length === 0 ? outcome : { ...(outcome ?? { lostNode: subject, lines: [] }), gaps });
   }
   if (event === 'link-down') {
     const hasLinks = status.ok && status.value.nodes.some(({ links }) => links.length > 0);

@@ -11,6 +11,8 @@ export interface Outcome {
   /** The resources that would then run nowhere, if there is no `lostNode`. */
   readonly down?: readonly string[];
   readonly lines: readonly string[];
+  /** The cases in which the answer does not hold. They are printed last. */
+  readonly gaps?: readonly string[];
 }
 
 export const nowhereLines = (ids: readonly string[]): string[] =>

@@ -36,16 +36,18 @@ export function fencingGaps(
 ): FencingGap[] {
   if (fencing === undefined || crm?.requiresFencing === false) return [];
   return nodes.toSorted().flatMap((node) => {
-    const name = gapOf(node === localNode ? (fencing.peerTypes ?? []) : fencing.devices.map(({ type }) => type));
+    const name = gapOf(node === localNode ? fencing.peerTypes?.map((type) => ({ type })) : fencing.devices);
     const witness = coverOf(node);
     return name === undefined || witness === 'covers' ? [] : [{ node, name, witness }];
   });
 }
 
-/** Any one of `types` can fence the node. A level has the type `A+B`, and needs all of its devices. */
-function gapOf(types: readonly string[]): GapName | undefined {
+/** Any one of `devices` can fence the node. A level has the type `A+B`, and needs all of its devices. */
+export function gapOf(devices: readonly { readonly type: string }[] = []): GapName | undefined {
   const has = (level: readonly string[], kind: RegExp): boolean => level.some((program) => kind.test(program));
-  const levels = types.map((type) => type.split('+').map(fenceProgramOf)).filter((one) => !has(one, neverConfirms));
+  const levels = devices
+    .map(({ type }) => type.split('+').map(fenceProgramOf))
+    .filter((one) => !has(one, neverConfirms));
   const onHardware = levels.filter((level) => !has(level, ownHypervisor));
   if (levels.length === 0 || !onHardware.every((level) => has(level, ownBmc))) return undefined;
   return onHardware.length === 0 ? 'hypervisor-loss' : 'power-loss';
