@@ -172,7 +172,10 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
     ipmi: {
       '--yes resets nothing, and says what is unproved': async () => {
         const before = await boots();
-        assert.match(await type(words('ipmi', 'admin', ...bmcs)), / PROTECTED: .*Not proved.*witness/);
+        assert.match(
+          await type(words('ipmi', 'admin', ...bmcs)),
+          / PROTECTED: .*Not covered: if a node loses its power.*witness.*Not proved/,
+        );
         assert.deepEqual(await boots(), before);
         const added = await configuration();
         assert.match(await type(words('ipmi', 'admin', ...bmcs)), /already configured/);
