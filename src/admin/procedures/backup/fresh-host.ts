@@ -1,5 +1,5 @@
 /** The steps of `pairbeat restore` on either host, beside those of `pairbeat replace`. Each can be repeated. */
-import { statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, success } from '../../../core/base/result.ts';
 import { findingSentence } from '../../../core/config/messages/render-finding.ts';
@@ -10,7 +10,7 @@ import { createDurableFiles } from '../../../io/files/durable-file.ts';
 import { readTree } from '../../../io/kept-files/read-tree.ts';
 import { pathsOf, readSets } from '../../../io/kept-files/records.ts';
 import { setNormalPriority } from '../../../io/system/realtime.ts';
-import type { FirewallBlock } from '../../firewall.ts';
+import type { Argv, FirewallBlock } from '../../firewall.ts';
 import { testLinksAlone } from '../../local/standalone-link-test.ts';
 import { updateBootUnit } from '../files/start-order.ts';
 import { HostChanges } from '../init/host-changes.ts';
@@ -61,10 +61,20 @@ export function copiedDigests(places: Places, paths?: readonly string[]): Record
   return Object.fromEntries((paths ?? pathsOf(readSets(places))).map((path) => [path, digestOf(path)]));
 }
 
+const markerName = 'restoring';
+
+/** An interrupted restore has opened its ports already, and the step `clear` has set its record aside. */
+function closingCommands(stateDir: string, blocks: readonly FirewallBlock[]): Argv[] {
+  const earlier = readdirSync(stateDir)
+    .filter((name) => existsSync(join(stateDir, name, markerName)))
+    .flatMap((name) => readRecord(join(stateDir, name))?.closeFirewall ?? []);
+  return [...new Map([...earlier, ...blocks.flatMap(({ undo }) => undo)].map((argv) => [`${argv}`, argv])).values()];
+}
+
 export function freshHostSteps(places: Places, run: RunProgram): FreshHostSteps {
   const { node, haDir, stateDir } = places;
   /** It is empty until the daemon may start. */
-  const marker = join(stateDir, 'restoring');
+  const marker = join(stateDir, markerName);
   return {
     async examine({ image, paths }) {
       const [daemon, owners] = [
@@ -103,7 +113,7 @@ export function freshHostSteps(places: Places, run: RunProgram): FreshHostSteps 
       updateBootUnit(places);
       // The removal of the pair closes the firewall by this record.
       const record = readRecord(stateDir);
-      const noted = record && writeRecord(stateDir, { ...record, closeFirewall: blocks.flatMap(({ undo }) => undo) });
+      const noted = record && writeRecord(stateDir, { ...record, closeFirewall: closingCommands(stateDir, blocks) });
       return noted?.ok === false
         ? noted
         : runEach(

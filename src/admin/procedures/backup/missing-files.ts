@@ -1,15 +1,25 @@
 /** Names the files and data of the services that a backup lacks, and that the new hosts may lack too. */
 import { digestOfEntries } from '../../../io/kept-files/read-tree.ts';
 import { parseRecord } from '../../../readiness/compare/record.ts';
-import { parseFolders } from '../../../readiness/data/record.ts';
+import { type DataFolder, parseFolders } from '../../../readiness/data/record.ts';
 import type { Backup } from './backup-file.ts';
 import type { Image } from './image.ts';
 
-function unsavedOn({ node, trees, contents }: Image): string[] {
-  const textOf = (name: string): string =>
-    Buffer.from(contents[trees[`state/${name}`]?.[0]?.content ?? ''] ?? '', 'base64').toString();
-  const [folders, record] = [parseFolders(textOf('data-folders.json')), parseRecord(textOf('compared.json'))];
-  const data = folders.ok ? [...new Set(folders.value.map(({ folder }) => folder))].join(', ') : '';
+const textOf = ({ trees, contents }: Image, name: string): string =>
+  Buffer.from(contents[trees[`state/${name}`]?.[0]?.content ?? ''] ?? '', 'base64').toString();
+
+function foldersOn(image: Image): DataFolder[] {
+  const folders = parseFolders(textOf(image, 'data-folders.json'));
+  return folders.ok ? folders.value : [];
+}
+
+/** Nothing shows whether the folders of these units on a new host have their data. */
+export const unitsWithData = ({ images, needs }: Backup): string[] =>
+  needs.units.filter((unit) => images.some((image) => foldersOn(image!).some((one) => one.unit === unit)));
+
+function unsavedOn(image: Image): string[] {
+  const [{ node }, record] = [image, parseRecord(textOf(image, 'compared.json'))];
+  const data = [...new Set(foldersOn(image).map(({ folder }) => folder))].join(', ');
   const own = record.ok ? record.value.ignored.filter((name) => name.startsWith('/')).join(', ') : '';
   return [
     data && `The backup lacks the data that ${node} had in ${data}. Restore it on both hosts.`,

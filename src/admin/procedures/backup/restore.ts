@@ -28,7 +28,7 @@ import { restoreStep as restoreWeb } from '../web/lifecycle.ts';
 import type { Backup } from './backup-file.ts';
 import type { FreshHostSteps } from './fresh-host.ts';
 import type { Image } from './image.ts';
-import { missingFiles } from './missing-files.ts';
+import { missingFiles, unitsWithData } from './missing-files.ts';
 import { type RestoredCib, restoredCib, startingOn } from './restored-cib.ts';
 
 export interface RestoreRequest {
@@ -50,6 +50,10 @@ type FreshHost = NewHost & { readonly steps: FreshHostSteps };
 type OnBoth = <Value>(use: (host: FreshHost, side: 0 | 1) => Promise<Result<Value>>) => Promise<Result<Both<Value>>>;
 
 const constraintsFile = 'restored-constraints.xml';
+
+/** In haresources mode, only standby keeps these from starting without their data. */
+const heldByStandby = (backup: Backup): string[] =>
+  backup.cib === undefined ? [...backup.replicated, ...unitsWithData(backup)] : [];
 
 /** A peer that the backup lacks gets the other host's files. */
 export function requestFor(backup: Backup, host: string, login: string | undefined): Result<RestoreRequest> {
@@ -137,7 +141,11 @@ async function check(request: RestoreRequest, onBoth: OnBoth): Promise<Result<{ 
     );
   const parsed = backup.cib === undefined ? undefined : parseCib(backup.cib);
   const restored = parsed?.ok
-    ? restoredCib(isMoving ? startingOn(parsed.value.cib, first, other) : parsed.value.cib)
+    ? restoredCib(
+        isMoving ? startingOn(parsed.value.cib, first, other) : parsed.value.cib,
+        unitsWithData(backup),
+        backup.needs.units,
+      )
     : parsed;
   if (restored?.ok === false) return restored;
   return success({ plan: { ...request, restored: restored?.value, isStarted, haCfs, blocks: blocks.value, notes } });
@@ -150,7 +158,7 @@ function preparingSteps(plan: RestorePlan, onBoth: OnBoth): TaskStep[] {
     ...(restored && { 'crm/cib.xml': printCib(restored.cib) }),
     ...(restored?.constraints && { [constraintsFile]: restored.constraints }),
   };
-  const common = { stamp: timeStamp(), uuids, state, isStandby: backup.replicated.length > 0 };
+  const common = { stamp: timeStamp(), uuids, state, isStandby: heldByStandby(backup).length > 0 };
   const firewalls = [...new Set(blocks.flat().map(({ firewall }) => firewall))].join(' and ');
   return [
     {
@@ -222,7 +230,10 @@ async function checkServing({ pair }: TaskContext): Promise<Result<unknown>> {
 
 function describe({ backup, images, restored, isStarted, notes }: RestorePlan): Summary {
   const nodes = images.map(({ node }) => node);
-  const [omitted, stopped] = [restored?.lost.flatMap(({ ids }) => ids) ?? [], restored?.stopped ?? backup.replicated];
+  const [omitted, stopped] = [
+    restored?.lost.flatMap(({ ids }) => ids) ?? [],
+    restored?.stopped ?? heldByStandby(backup),
+  ];
   const lines = [
     `${nodes.join(' and ')} become the pair of the backup of ${backup.time}. The old hosts must be off. Standby and maintenance mode are not restored.`,
     ...(isStarted ? ['An interrupted restore has written the files already.'] : []),
@@ -231,7 +242,9 @@ function describe({ backup, images, restored, isStarted, notes }: RestorePlan): 
     ...(stopped.length > 0 ? [`These stay stopped until you have restored their data: ${stopped.join(', ')}.`] : []),
     ...notes,
     ...(notes.length > 0
-      ? ['If you continue, the services start with the files that the hosts have now, and may write new data.']
+      ? [
+          `If you continue, the ${stopped.length > 0 ? 'other ' : ''}services start with the files that the hosts have now, and may write new data.`,
+        ]
       : []),
   ];
   return { lines, data: { nodes, time: backup.time, omitted, stopped } };
@@ -254,7 +267,7 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
   const last = [
     ...(restored?.constraints ? [`  cibadmin --modify --allow-create --scope constraints --xml-file ${file}`] : []),
     ...(restored?.stopped.map((id) => `  crm resource start ${id}`) ?? []),
-    ...(backup.replicated.length > 0 ? pair.nodes.map((node) => `  pairbeat online ${node}`) : []),
+    ...(heldByStandby(backup).length > 0 ? pair.nodes.map((node) => `  pairbeat online ${node}`) : []),
   ];
   const advice = [
     ...(restored?.lost.flatMap((lost) => lost.advice({ hostOf, megabytes: backup.megabytes })) ?? []),

@@ -4,8 +4,9 @@ import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { setAttribute, setProperty } from '../../../core/cib/edit.ts';
 import { allPrimitives } from '../../../core/cib/lookup.ts';
-import type { Cib, ResourceDefinition } from '../../../core/cib/model.ts';
+import type { Cib, Primitive, ResourceDefinition } from '../../../core/cib/model.ts';
 import { printCib } from '../../../core/cib/xml.ts';
+import { unitName } from '../../../io/agents/systemctl.ts';
 import { setMetaOnResources } from '../../resource-options.ts';
 import { parentsOf } from '../../resources.ts';
 import { type LostData, partsOf } from '../features.ts';
@@ -50,16 +51,31 @@ export function startingOn(cib: Cib, first: string, other: string): Cib {
   return { ...cib, configuration: { ...cib.configuration, constraints } };
 }
 
-export function restoredCib(saved: Cib): Result<RestoredCib> {
+/** A resource may name its unit by an alias, which is in neither list. */
+function writersAmong(primitives: readonly Primitive[], withData: readonly string[], all: readonly string[]): string[] {
+  const units = primitives.flatMap((one) =>
+    /^(systemd|service|lsb)$/.test(one.class ?? '') ? { id: one.id, name: unitName(one.type) ?? '' } : [],
+  );
+  const hasAlias = withData.some((unit) => !units.some(({ name }) => name === unit));
+  return units.flatMap(({ id, name }) => (withData.includes(name) || (hasAlias && !all.includes(name)) ? id : []));
+}
+
+export function restoredCib(
+  saved: Cib,
+  unitsWithData: readonly string[],
+  units: readonly string[],
+): Result<RestoredCib> {
   const primitives = allPrimitives(saved.configuration.resources);
   const addresses = primitives.filter(isAddress).map(({ id }) => id);
   const lost = partsOf('restore').flatMap((part) => part(saved, addresses));
   const removed = lost.flatMap(({ ids }) => ids);
   const data = [...removed, ...primitives.flatMap((one) => (traitsOf(one).replication ? one.id : []))];
+  const awaited = [...data, ...writersAmong(primitives, unitsWithData, units)];
   // The commands that add the data again need the addresses running.
   const waiting = primitives.filter(
     ({ id }) =>
-      ![...removed, ...addresses].includes(id) && [id, ...prerequisitesOf(saved, id)].some((one) => data.includes(one)),
+      ![...removed, ...addresses].includes(id) &&
+      [id, ...prerequisitesOf(saved, id)].some((one) => awaited.includes(one)),
   );
   const isStopped = (one: ResourceDefinition): boolean =>
     one.kind !== 'bundle' && valueIn(one.meta, 'target-role')?.toLowerCase() === 'stopped';

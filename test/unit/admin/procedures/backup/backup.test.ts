@@ -9,7 +9,9 @@ import { freshHostSteps } from '../../../../../src/admin/procedures/backup/fresh
 import { readImage, savedTree } from '../../../../../src/admin/procedures/backup/image.ts';
 import { makeBackup } from '../../../../../src/admin/procedures/backup/make-backup.ts';
 import { requestFor, restoreTask } from '../../../../../src/admin/procedures/backup/restore.ts';
+import { readRecord } from '../../../../../src/admin/procedures/init/record.ts';
 import type { WithHost } from '../../../../../src/admin/procedures/replace/login.ts';
+import { newHostSteps } from '../../../../../src/admin/procedures/replace/new-host.ts';
 import { type Result, success } from '../../../../../src/core/base/result.ts';
 import { emptyCibText } from '../../../../../src/core/cib/empty.ts';
 import { nextGeneration } from '../../../../../src/io/files/node-identity.ts';
@@ -99,6 +101,56 @@ it('restores /etc/default/heartbeat and edited files, but keeps the files of lat
     fs.readFileSync(join(fresh.haDir, name), 'utf8'),
   );
   expect(texts).toEqual(['PAIRBEAT_LISTEN=:1', 'new', 'edited', 'old']);
+});
+
+it('remembers the firewall rules of an interrupted restore, but not those of the old host', async () => {
+  const record = { id: '', stage: 'done', purpose: {}, formerPaths: [], newPaths: [], written: {}, units: [] };
+  const init = JSON.stringify({ ...record, closeFirewall: [['old']] });
+  const run = async () => success('');
+  const image = must(await readImage(hostWith({ 'ha.d/ha.cf': '', 'state/init.json': init }), run));
+  const fresh = hostWith({ 'state/init.json': init });
+  const opened = [{ open: [], undo: [['ufw', 'delete']] }] as never;
+  for (const [stamp, blocks] of [opened, [], undefined, [], opened].entries()) {
+    const needs = { units: [], triggers: [], files: [], devices: [] };
+    must(await newHostSteps(fresh, run, fresh.unitDir).clear({ needs, stamp: `${stamp}` }));
+    if (blocks === undefined) continue;
+    const files = { image, stamp: `${stamp}`, haCf: undefined, uuids: [], state: {}, isStandby: false, blocks };
+    must(await freshHostSteps(fresh, run).restoreFiles(files));
+    expect(readRecord(fresh.stateDir)?.closeFirewall).toEqual([['ufw', 'delete']]);
+  }
+});
+
+it.each([
+  ['crm', ['app.service', 'web.service', 'mariadb.service'], ['app', 'worker', 'alias']],
+  ['crm', ['web.service'], []],
+  ['haresources', ['app.service'], ['app.service']],
+])('in %s mode with the units %j, starts no service on a data folder', async (mode, units, stopped) => {
+  const saved = must(readBackup((await savedHost()).file));
+  const folders = ['app', 'mariadb'].map((name) => ({ folder: `/srv/${name}`, file: '', unit: `${name}.service` }));
+  const host = hostWith({ 'ha.d/ha.cf': '', 'state/data-folders.json': JSON.stringify(folders) });
+  const image = must(await readImage(host, async () => success('')));
+  const primitive = (id: string, type = id): string => `<primitive id="${id}" class="systemd" type="${type}"/>`;
+  const resources = `<group id="g">${primitive('web')}${primitive('app')}${primitive('worker', 'web')}</group>${primitive('alias')}`;
+  const cib = mode === 'crm' && emptyCibText.replace(/<resources ?\/>/, `<resources>${resources}</resources>`);
+  const backup: Backup = {
+    ...{ ...saved, haCf: '', addresses: [], needs: { ...saved.needs, units }, ...(cib && { cib }) },
+    images: [saved.images[0], { ...image, node: 'node2', host: 'node2' }],
+  };
+  const restoreFiles = vi.fn(async () => success(undefined));
+  const steps = {
+    examine: async () => success({ existing: [], copied: {} }),
+    survey: async () => success({ name: 'node2', missing: [] }),
+    findBlocks: async () => success([]),
+    restoreFiles,
+  };
+  const withHost: WithHost = (_, use) =>
+    use({ steps, networks: async () => success({ name: '', addresses: [], routes: [] }) } as never);
+  const task = restoreTask([withHost, withHost]);
+  const checked = must(await task.check(must(requestFor(backup, saved.images[0].host, undefined)), {} as never));
+  if (!('plan' in checked)) return expect.fail();
+  expect(task.describe(checked.plan).data).toMatchObject({ stopped });
+  await task.steps(checked.plan, {} as never)[1]!.perform({} as never);
+  expect(restoreFiles).toHaveBeenCalledWith(expect.objectContaining({ isStandby: mode !== 'crm' }));
 });
 
 it('keeps a backup of both hosts beside those that lack the peer, and says how old it is', async () => {

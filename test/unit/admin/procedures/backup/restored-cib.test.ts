@@ -14,7 +14,7 @@ group service address nginx
 
 async function restore(commands: string) {
   const { cib } = await inShell(emptyCibText, ['-F', 'configure', 'load', 'update', '-'], service + commands);
-  const restored = restoredCib(cib);
+  const restored = restoredCib(cib, [], []);
   if (!restored.ok) throw new Error(restored.problem.code);
   const { lost, ...rest } = restored.value;
   const advice = lost.flatMap((one) => one.advice({ hostOf: () => ['node2', 'node1'], megabytes: { www: 200 } }));
