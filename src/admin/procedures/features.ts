@@ -1,7 +1,7 @@
 /** Lists what each feature does in `remove`, `remove --all`, `replace`, `patch` and `restore`. Every part is required. */
 import type { DataFeature } from '../../core/agent-kit/traits.ts';
 import type { Result } from '../../core/base/result.ts';
-import type { Cib } from '../../core/cib/model.ts';
+import type { Cib, Operation } from '../../core/cib/model.ts';
 import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
 import { lostDatabases, lostVolumes } from './backup/lost-data.ts';
 import { fencingDissolution, witnessDissolution } from './dissolve/protection.ts';
@@ -69,7 +69,12 @@ export type DataReplacementPart = ReplacementPart & Required<Pick<ReplacementPar
 /** Replicated data that a restored pair lacks. */
 export interface LostData {
   /** The primitives that the command in `advice` adds. The first one has the data. */
-  readonly ids: readonly string[];
+  readonly added: readonly {
+    readonly id: string;
+    /** The parameters that the command determines anew. */
+    readonly params: readonly string[];
+    readonly operations: readonly Operation[];
+  }[];
   readonly clone: string;
   /** `hostOf` returns the node that runs a resource, and its peer. Each command is an indented line. */
   advice(pair: { hostOf(id?: string): Both<string>; readonly megabytes: Readonly<Record<string, number>> }): string[];

@@ -11,7 +11,7 @@ import { followsPrimary, valueIn } from '../postgresql/configured.ts';
 import { withFailureSettings } from '../resources/place.ts';
 import type { VolumePlan } from './plan.ts';
 
-const operations: readonly Operation[] = [
+export const operations: readonly Operation[] = [
   ...['start', 'stop', 'promote', 'demote'].map((name) => operation(name, '0', '120s')),
   operation('monitor', '2s', '60s'),
   { ...operation('monitor', '3s', '60s'), attributes: { timeout: '60s', role: 'Promoted' } },

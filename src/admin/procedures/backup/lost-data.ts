@@ -2,9 +2,13 @@
 import { primitiveWithId } from '../../../core/cib/lookup.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import { volumesIn } from '../../../core/volume/configured.ts';
+import { parametersOf, settingsOf } from '../../../core/volume/settings.ts';
 import { outermostParentOf } from '../../resources.ts';
+import { addressPrimitive } from '../../setup-files.ts';
+import { operations as volumeOperations } from '../add-volume/resources.ts';
 import type { RestorePart } from '../features.ts';
 import { followsPrimary, hintsOf, ownDatabasesIn, valueIn } from '../postgresql/configured.ts';
+import { operations } from '../postgresql/resources.ts';
 
 export const lostDatabases: RestorePart = (cib, addresses) =>
   ownDatabasesIn(cib).map((database) => {
@@ -16,8 +20,12 @@ export const lostDatabases: RestorePart = (cib, addresses) =>
     const ip = [value('ip') ?? value('ipv6addr') ?? 'ADDRESS', value('cidr_netmask')?.match(/^\d+$/)].filter(Boolean);
     const { pgdata } = hintsOf(database);
     const strict = parseBoolean(valueIn(params, 'strict')) ? ' --strict' : '';
+    const added = [
+      { id, params: ['pgdata', 'config', 'bindir', 'hosts', 'replication_password'], operations },
+      { id: own, params: ['ip', 'cidr_netmask'], operations: addressPrimitive(own, { ip: '' }).operations },
+    ];
     return {
-      ids: address === own ? [id, own] : [id],
+      added: added.slice(0, address === own ? 2 : 1),
       clone: database.clone.id,
       advice: () => [
         `Restore the database in ${pgdata} and its settings on one host, start it, and run there:`,
@@ -34,7 +42,7 @@ export const lostVolumes: RestorePart = (cib, addresses) =>
     // The command works on the host on which the user's address runs.
     const anchor = addresses.find((one) => (outermostParentOf(cib, one)?.id ?? one) === follower);
     return {
-      ids: [id],
+      added: [{ id, params: Object.keys(parametersOf(settingsOf({}))), operations: volumeOperations }],
       clone,
       advice({ hostOf, megabytes }) {
         const [node, peer] = hostOf(anchor);

@@ -49,7 +49,7 @@ interface RestorePlan extends RestoreRequest {
 type FreshHost = NewHost & { readonly steps: FreshHostSteps };
 type OnBoth = <Value>(use: (host: FreshHost, side: 0 | 1) => Promise<Result<Value>>) => Promise<Result<Both<Value>>>;
 
-const constraintsFile = 'restored-constraints.xml';
+const settingsFile = 'restored-settings.xml';
 
 /** In haresources mode, only standby keeps these from starting without their data. */
 const heldByStandby = (backup: Backup): string[] =>
@@ -156,7 +156,7 @@ function preparingSteps(plan: RestorePlan, onBoth: OnBoth): TaskStep[] {
   const { needs, uuids } = backup;
   const state = {
     ...(restored && { 'crm/cib.xml': printCib(restored.cib) }),
-    ...(restored?.constraints && { [constraintsFile]: restored.constraints }),
+    ...(restored?.settings && { [settingsFile]: restored.settings }),
   };
   const common = { stamp: timeStamp(), uuids, state, isStandby: heldByStandby(backup).length > 0 };
   const firewalls = [...new Set(blocks.flat().map(({ firewall }) => firewall))].join(' and ');
@@ -231,7 +231,7 @@ async function checkServing({ pair }: TaskContext): Promise<Result<unknown>> {
 function describe({ backup, images, restored, isStarted, notes }: RestorePlan): Summary {
   const nodes = images.map(({ node }) => node);
   const [omitted, stopped] = [
-    restored?.lost.flatMap(({ ids }) => ids) ?? [],
+    restored?.lost.flatMap(({ added }) => added.map(({ id }) => id)) ?? [],
     restored?.stopped ?? heldByStandby(backup),
   ];
   const lines = [
@@ -263,9 +263,9 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
     cluster.ok && stateOf(cluster.value, id)?.servingOn[0] === pair.nodes[1]
       ? [pair.nodes[1], pair.nodes[0]]
       : pair.nodes;
-  const file = join(pair.directories.stateDir, constraintsFile);
+  const file = join(pair.directories.stateDir, settingsFile);
   const last = [
-    ...(restored?.constraints ? [`  cibadmin --modify --allow-create --scope constraints --xml-file ${file}`] : []),
+    ...(restored?.settings ? [`  cibadmin --modify --xml-file ${file}`] : []),
     ...(restored?.stopped.map((id) => `  crm resource start ${id}`) ?? []),
     ...(heldByStandby(backup).length > 0 ? pair.nodes.map((node) => `  pairbeat online ${node}`) : []),
   ];

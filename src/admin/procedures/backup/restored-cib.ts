@@ -1,11 +1,10 @@
 /** Makes the CIB with which a restored pair begins. Nothing in it starts on data that the new hosts lack. It is pure. */
-import { isDeepStrictEqual } from 'node:util';
 import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { setAttribute, setProperty } from '../../../core/cib/edit.ts';
 import { allPrimitives } from '../../../core/cib/lookup.ts';
 import type { Cib, Primitive, ResourceDefinition } from '../../../core/cib/model.ts';
-import { printCib } from '../../../core/cib/xml.ts';
+import { addressTypes } from '../../../core/config/resources/address-types.ts';
 import { unitName } from '../../../io/agents/systemctl.ts';
 import { setMetaOnResources } from '../../resource-options.ts';
 import { parentsOf } from '../../resources.ts';
@@ -13,29 +12,19 @@ import { type LostData, partsOf } from '../features.ts';
 import { valueIn } from '../postgresql/configured.ts';
 import { withoutResources } from '../resources/delete.ts';
 import { prerequisitesOf } from '../resources/plan-removal.ts';
+import { lostSettings } from './lost-settings.ts';
 
 export interface RestoredCib {
   readonly cib: Cib;
   readonly lost: readonly LostData[];
   /** The resources that were running, and that now wait for data. */
   readonly stopped: readonly string[];
-  /** The XML of the constraints that name a lost resource, if the commands that add it do not create all of them. */
-  readonly constraints: string | undefined;
+  /** The XML of the lost resources' settings and constraints. */
+  readonly settings: string | undefined;
 }
 
 export const isAddress = ({ type = '' }: { readonly type?: string | undefined }): boolean =>
-  /^IP(v6)?addr2?$/.test(type);
-
-function constraintsText(saved: Cib, restored: Cib, lost: readonly LostData[]): string | undefined {
-  const constraints = saved.configuration.constraints.filter(
-    (one) => !restored.configuration.constraints.some((kept) => isDeepStrictEqual(one, kept)),
-  );
-  if (constraints.every(({ id }) => /-(address-with-primary|(pro|de)mote-then-address)$/.test(id))) return undefined;
-  const text = printCib({ ...saved, configuration: { ...saved.configuration, constraints } });
-  const section = `${/<constraints>.*<\/constraints>/s.exec(text)?.[0]}\n`;
-  // A database that was converted from another agent had its own name for the clone.
-  return lost.reduce((xml, { ids, clone }) => xml.replaceAll(`"${clone}"`, `"${ids[0]}-clone"`), section);
-}
+  addressTypes.includes(type);
 
 /** Moves the preferences with the score 1, by which Pairbeat names the host that has a service's files, to `first`. */
 export function startingOn(cib: Cib, first: string, other: string): Cib {
@@ -68,7 +57,7 @@ export function restoredCib(
   const primitives = allPrimitives(saved.configuration.resources);
   const addresses = primitives.filter(isAddress).map(({ id }) => id);
   const lost = partsOf('restore').flatMap((part) => part(saved, addresses));
-  const removed = lost.flatMap(({ ids }) => ids);
+  const removed = lost.flatMap(({ added }) => added.map(({ id }) => id));
   const data = [...removed, ...primitives.flatMap((one) => (traitsOf(one).replication ? one.id : []))];
   const awaited = [...data, ...writersAmong(primitives, unitsWithData, units)];
   // The commands that add the data again need the addresses running.
@@ -87,5 +76,6 @@ export function restoredCib(
     setProperty(withoutResources(saved, removed), 'maintenance-mode', undefined),
   );
   const cib = setMetaOnResources(cleared, stopped, 'target-role', 'Stopped');
-  return cib.ok ? success({ cib: cib.value, lost, stopped, constraints: constraintsText(saved, cleared, lost) }) : cib;
+  const settings = lost.length > 0 ? lostSettings(saved, cleared, lost) : undefined;
+  return cib.ok ? success({ cib: cib.value, lost, stopped, settings }) : cib;
 }

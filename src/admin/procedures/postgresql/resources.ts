@@ -10,7 +10,7 @@ import type { AddPlan } from './plan.ts';
 
 const banPrefix = 'pairbeat-add-postgresql-stop-';
 
-const operations: readonly Operation[] = [
+export const operations: readonly Operation[] = [
   operation('start', '0', '60s'),
   operation('stop', '0', '120s'),
   operation('promote', '0', '300s'),
