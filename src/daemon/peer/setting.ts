@@ -24,7 +24,7 @@ export interface SettingParts<Value> {
   readonly initial: Value;
   /** After two changes without contact, the value with the greater text wins. */
   readonly format: (value: Value) => string;
-  readonly write: (value: Value) => Promise<Result<void>>;
+  readonly write: (value: Value) => Promise<Result<unknown>>;
   readonly ofPeer: () => Announcement<Value> | undefined;
   /** Called whenever anything may have changed. */
   readonly announce: () => void;
@@ -57,6 +57,10 @@ export class PairSetting<Value extends Numbered> {
 
   get current(): Value {
     return this.#stored ?? this.#parts.initial;
+  }
+
+  get isLoaded(): boolean {
+    return this.#stored !== undefined;
   }
 
   /** The peer's newer value, until it is stored here. */
@@ -136,7 +140,7 @@ export class PairSetting<Value extends Numbered> {
   }
 
   #isIdle(): boolean {
-    return this.#stored !== undefined && !this.#isWriting;
+    return this.isLoaded && !this.#isWriting;
   }
 
   #isNewer(value: Value, other: Value): boolean {

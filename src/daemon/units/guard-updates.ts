@@ -93,8 +93,7 @@ export class GuardUpdates {
 
   /** Answers `pairbeat guard-units`. If this node cannot update its drop-ins, the former setting returns. */
   async change(isOn: boolean): Promise<Result<UnitGuardAnswer>> {
-    // The first run that succeeds reads the stored setting.
-    if (this.#applied === undefined && this.#progress.kind === 'failed')
+    if (!this.setting.isLoaded && this.#progress.kind === 'failed')
       return { ok: false, problem: this.#progress.problem };
     const change = await this.setting.change(() => ({ isOn }));
     if (!change.ok) return change;
@@ -126,11 +125,10 @@ export class GuardUpdates {
     void this.#run(resources, hasDatabase);
   }
 
-  /** Without resources, the program only stores the setting. */
-  async #write(setting: GuardSetting): Promise<Result<void>> {
+  /** Without resources, the program only stores the setting, unless it finds a newer one. */
+  #write(setting: GuardSetting): Promise<Result<GuardResult>> {
     const { directories, programs } = this.#parts;
-    const result = await programs.applyGuard({ ...directories, setting, resources: 'unknown', hasDatabase: false });
-    return result.ok ? success(undefined) : result;
+    return programs.applyGuard({ ...directories, setting, resources: 'unknown', hasDatabase: false });
   }
 
   async #run(resources: GuardRequest['resources'], hasDatabase: boolean): Promise<void> {
@@ -140,6 +138,9 @@ export class GuardUpdates {
     this.#runRank = rankOf(setting);
     this.#progress = { kind: 'pending' };
     const result = await programs.applyGuard({ ...directories, setting, resources, hasDatabase });
+    // The guard may be the cause of the failure, and it can be turned off only once its setting is known.
+    const stored = result.ok || this.setting.isLoaded ? undefined : await this.#write(setting);
+    if (stored?.ok) this.setting.load(stored.value.setting);
     this.#isRunning = false;
     this.#progress = result.ok ? { kind: 'applied' } : { kind: 'failed', problem: result.problem };
     if (!result.ok) return this.setting.update();

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { failure, success } from '../../../../src/core/base/result.ts';
 import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { Activity } from '../../../../src/daemon/activity.ts';
+import { initialSetting, newerSetting } from '../../../../src/daemon/units/guard-request.ts';
 import { ManagedUnits } from '../../../../src/daemon/units/managed-units.ts';
 import { markerDirectory, setMarker } from '../../../../src/io/agents/start-markers.ts';
 import { TestLink } from '../../../support/peer-channel.ts';
@@ -27,6 +28,8 @@ class TestNode {
   readonly link = new TestLink('here', 'there', 'unitguard');
   isDiskFull = false;
   isSystemdBroken = false;
+  areDropInsRefused = false;
+  stored = initialSetting;
   running = async (): Promise<string[] | undefined> => [];
   readonly units: ManagedUnits = new ManagedUnits({
     engine: this as never,
@@ -37,8 +40,10 @@ class TestNode {
     channel: this.link.channel,
     programs: {
       findRunning: () => this.running(),
-      applyGuard: async ({ setting, resources }) =>
-        this.isDiskFull || (this.isSystemdBroken && resources !== 'unknown')
+      applyGuard: async ({ setting: requested, resources }) => {
+        const setting = newerSetting(this.stored, requested);
+        const isBroken = this.isSystemdBroken || (this.areDropInsRefused && setting.isOn);
+        return this.isDiskFull || (isBroken && resources !== 'unknown')
           ? failure('unit-guard-failed', { reason: 'ENOSPC' })
           : success({
               setting,
@@ -49,11 +54,13 @@ class TestNode {
                 markers: [marker],
                 triggers: [],
               })),
-            }),
+            });
+      },
     },
   });
 
-  constructor() {
+  constructor(start: Partial<TestNode> = {}) {
+    Object.assign(this, start);
     mkdirSync(this.runDir);
     this.units.begin();
   }
@@ -73,8 +80,8 @@ class TestNode {
   }
 }
 
-function pair() {
-  const [one, other] = [new TestNode(), new TestNode()];
+function pair(start: Partial<TestNode> = {}) {
+  const [one, other] = [new TestNode(start), new TestNode()];
   one.link.deliver = (message) => setTimeout(other.link.receive, 0, message);
   other.link.deliver = (message) => setTimeout(one.link.receive, 0, message);
   return [one, other] as const;
@@ -195,6 +202,14 @@ it.each([true, false])('keeps the guard of a peer that cannot store isOn=%s as i
   other.isDiskFull = false;
   await pass(16);
   expect([other.alarms(), other.units.report()?.isOn]).toEqual([[], isOn]);
+});
+
+it.each([0, 1])('reports a guard that has never worked, and lets node %i turn it off', async (at) => {
+  const nodes = pair({ stored: { serial: 1, isOn: true }, areDropInsRefused: true });
+  await pass(20);
+  expect(nodes[0].alarms()).toEqual(['unit-guard-failed']);
+  expect(await nodes[at]!.command(false)).toMatchObject({ value: { isOn: false, peer: { state: 'applied' } } });
+  expect([nodes[0].units.report()?.isOn, nodes[0].alarms()]).toEqual([false, []]);
 });
 
 it.each(['isDiskFull', 'isSystemdBroken'] as const)('changes nothing if the command fails, with %s', async (fault) => {
