@@ -8,6 +8,7 @@ import { randomUUID } from 'node:crypto';
 import { maskData } from '../../core/base/secret.ts';
 import type { AlertAgent, AlertTarget } from '../../core/config/configuration.ts';
 import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
+import { withinMs } from '../../io/system/within.ts';
 import type { Disk } from '../../ports/disk.ts';
 import type { Log } from '../../ports/log.ts';
 import { type Alert, reportsProblem, type VerdictAlert } from '../../protocol/alerts.ts';
@@ -221,14 +222,14 @@ export function createAlerts(options: AlertsOptions): Alerts {
   const messageTargets = (): MessageTarget[] => configuration().alerting.targets.filter((one) => one.kind !== 'agent');
   let stopWatching = (): void => {};
 
-  function save(): Promise<void> {
+  async function save(): Promise<void> {
     endIncident();
-    return within(diskWaitMs, file.save());
+    await withinMs(diskWaitMs, file.save());
   }
 
   return {
     async open() {
-      await within(
+      await withinMs(
         diskWaitMs,
         restore().then(() => work.open()),
       );
@@ -251,7 +252,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
       else dispatch(alert, Date.now());
     },
     work,
-    noteWork: (note) => within(diskWaitMs, work.take(note)),
+    noteWork: async (note) => void (await withinMs(diskWaitMs, work.take(note))),
     receive: (message) => deliveries.receive(message, nowMs()),
     alarms: () => alarms.list(),
     clearAlarms: () => alarms.clear(),
@@ -267,11 +268,6 @@ export function createAlerts(options: AlertsOptions): Alerts {
       await save();
     },
   };
-}
-
-/** Resolves when the work is done, or when the time is up. */
-async function within(milliseconds: number, work: Promise<unknown>): Promise<void> {
-  await Promise.race([work, new Promise((resolve) => setTimeout(resolve, milliseconds).unref())]);
 }
 
 /**

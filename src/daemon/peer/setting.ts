@@ -3,7 +3,7 @@
  * offline, full, upgraded later or replaced needs no command. A value becomes the current one only when it is stored.
  */
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
-import { withinMs } from '../../io/system/within.ts';
+import { pause, withinMs } from '../../io/system/within.ts';
 import type { PeerSettingState } from '../../protocol/unit-guard.ts';
 import type { PeerChannel } from './channel.ts';
 
@@ -42,7 +42,6 @@ export interface SettingChange<Value> {
 
 export const pollMs = 50;
 const retryMs = 5000;
-export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms).unref());
 
 export class PairSetting<Value extends Numbered> {
   readonly #parts: SettingParts<Value>;

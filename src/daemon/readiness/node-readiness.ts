@@ -2,10 +2,10 @@
 
 import { mkdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync } from 'node:zlib';
 import { usPerMs } from '../../core/base/types.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import type { NodeState } from '../../core/node/state.ts';
+import { packText } from '../../io/system/packing.ts';
 import type { ClusterResource } from '../../protocol/cluster-model.ts';
 import type { StepRequest } from '../../protocol/procedures.ts';
 import { type CheckOutcomes, type CheckRequest, comparedFolder } from '../../protocol/readiness.ts';
@@ -38,7 +38,7 @@ export function nodeReadiness(
   let isRehearsing = false;
   let attempt: { readonly lastMs: number; readonly pauseMs: number } | undefined;
   const inBackground = async (table: string): Promise<void> => {
-    await performStep({ table, step: 'background', packed: brotliCompressSync('{}').toString('base64') });
+    await performStep({ table, step: 'background', packed: packText('{}') });
     readiness.noteChange();
   };
   const copyFiles = (): void => {

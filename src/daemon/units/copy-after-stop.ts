@@ -3,12 +3,12 @@
  * until they are copied, so the core sees only a slow stop, and the peer starts nothing meanwhile.
  */
 import { existsSync } from 'node:fs';
-import { brotliCompressSync } from 'node:zlib';
 import { usPerMs } from '../../core/base/types.ts';
 import { readCheckReport } from '../../core/checks/report.ts';
 import { sicknessOf } from '../../core/health/report.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { type Folders, settingsFile } from '../../io/kept-files/records.ts';
+import { packText } from '../../io/system/packing.ts';
 import { withinMs } from '../../io/system/within.ts';
 import type { Operation, OperationResult } from '../../ports/agents.ts';
 import type { StepRequest } from '../../protocol/procedures.ts';
@@ -26,7 +26,8 @@ const afterFailureMs = 300_000;
 
 export class CopyAfterStop {
   readonly #parts: CopyAfterStopParts;
-  readonly #stops = new Set<number>();
+  /** The units by the IDs of their stops. */
+  readonly #stops = new Map<number, string>();
   /** The other units of a move do not wait for a copy that has exceeded its time. */
   #isCopyLate = false;
 
@@ -35,12 +36,14 @@ export class CopyAfterStop {
   }
 
   beforeOperation({ id, action, resource, isDeleted }: Operation): void {
-    if (action === 'stop' && !isDeleted && unitOf(resource) !== undefined) this.#stops.add(id);
+    const unit = action === 'stop' && !isDeleted ? unitOf(resource) : undefined;
+    if (unit !== undefined) this.#stops.set(id, unit);
   }
 
   /** Calls `deliver` exactly once. `wasDelayed` means that other results may have overtaken this one. */
   afterResult({ id, outcome }: OperationResult, deliver: (wasDelayed: boolean) => void): void {
     const { node, directories, performStep } = this.#parts;
+    const unit = this.#stops.get(id);
     if (
       !this.#stops.delete(id) ||
       outcome !== 'done' ||
@@ -49,7 +52,7 @@ export class CopyAfterStop {
       !existsSync(settingsFile(directories))
     )
       return deliver(false);
-    const packed = brotliCompressSync(JSON.stringify({ peer: node().options.peer })).toString('base64');
+    const packed = packText(JSON.stringify({ peer: node().options.peer, unit }));
     const copy = performStep({ table: 'fileSyncAfterStop', step: 'copy', packed });
     const ended = Promise.allSettled([copy]);
     void withinMs(copyMsMax, ended).then((inTime) => {

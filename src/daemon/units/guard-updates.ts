@@ -4,10 +4,11 @@
  */
 
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
+import { pause } from '../../io/system/within.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { type UnitGuardAnswer, unitGuardCapability, unitGuardWaitMs } from '../../protocol/unit-guard.ts';
 import type { PeerChannel } from '../peer/channel.ts';
-import { type Announcement, formatSwitch, PairSetting, parseSwitch, pause, pollMs } from '../peer/setting.ts';
+import { type Announcement, formatSwitch, PairSetting, parseSwitch, pollMs } from '../peer/setting.ts';
 import {
   type GuardRequest,
   type GuardResult,

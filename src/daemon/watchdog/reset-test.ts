@@ -3,7 +3,9 @@
  * and tells the peer several times a second that it still runs. If it outlives the time on which the peer counts, the
  * test has failed. Otherwise the daemon of the next boot finds the record, and asks the peer for the measured time.
  */
+
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
+import { pause } from '../../io/system/within.ts';
 import type { Log } from '../../ports/log.ts';
 import type { WatchdogTestPlan } from '../../protocol/supervision-report.ts';
 import type { TestMessage } from './test-message.ts';
@@ -30,7 +32,6 @@ const askIntervalMs = 2000;
 /** A reset before this share of the timeout had another cause. */
 const earliestShare = 0.75;
 
-const pause = (ms: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, ms).unref());
 const secondsOf = (ms: number): string => (ms / 1000).toFixed(1);
 const cancelled = (cause: 'command' | 'peer' | 'host'): Problem => ({
   code: 'watchdog-test-cancelled',

@@ -2,12 +2,14 @@
  * The process of an instance manager: it serves the socket, and ends when its resource is gone. An unexpected error ends
  * it too, and the agent's next monitor starts another. The server is not affected by that.
  */
+
 import { rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import type { AgentResult } from '../../../resource-agents/context.ts';
 import { failed, notInstalled, notRunning } from '../../../resource-agents/define-agent.ts';
 import { markerNames } from '../../../resource-agents/postgresql/markers.ts';
 import { type ActionReply, type ActionRequest, parseActionRequest } from '../../core/agent-kit/resident.ts';
+import { withinMs } from '../../io/system/within.ts';
 import { defaultDirectories } from '../../protocol/directories.ts';
 import { managerSocket, parseManagerRequest } from '../../protocol/postgresql.ts';
 import type { ServerProblem } from '../server/types.ts';
@@ -65,7 +67,7 @@ export function runManager(resource: string, environment: NodeJS.ProcessEnv): vo
     results.delete(id);
     results.set(id, pending);
     for (const old of [...results.keys()].slice(0, -resultsMax)) results.delete(old);
-    return { ...(await within(replyMs, pending)), log: lines.splice(0) };
+    return { ...(await withinMs(replyMs, pending)), log: lines.splice(0) };
   }
 
   const path = managerSocket(runDir, resource);
@@ -80,13 +82,6 @@ export const resultOf = ({ code, message }: ServerProblem): AgentResult =>
   code === 'system-error' || code === 'no-space'
     ? failed(`The files of the database cannot be read: ${message} Check their volume and their owner.`)
     : notInstalled(message);
-
-function within<Value>(limitMs: number, pending: Promise<Value>): Promise<Value | undefined> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(() => resolve(undefined), limitMs);
-    void pending.then(resolve).finally(() => clearTimeout(timer));
-  });
-}
 
 function serve(socket: Socket, answer: (line: string) => Promise<unknown>): void {
   let text = '';

@@ -8,10 +8,12 @@ import { runningPair } from '../runner/running-pair.ts';
 /** It exceeds the resolution of the files' times, so that a later edit always has a later time. */
 const quietMs = 1000;
 
-export const afterStopSteps: StepTable<{ readonly copy: NodeStep<{ readonly peer: string }, unknown> }> = {
+export const afterStopSteps: StepTable<{
+  readonly copy: NodeStep<{ readonly peer: string; readonly unit: string }, unknown>;
+}> = {
   name: 'fileSyncAfterStop',
   on: (context) => ({
-    async copy({ peer }) {
+    async copy({ peer, unit }) {
       const { agreed } = readState(context);
       if (pathsOf(readSets(context)).every((path) => stampOf(path).stamp === agreed[path]?.stamp))
         return success(undefined);
@@ -20,7 +22,7 @@ export const afterStopSteps: StepTable<{ readonly copy: NodeStep<{ readonly peer
       const pair = runningPair(context, [context.node, peer], 'files');
       return pair
         .on(deciderOf(pair.nodes), syncSteps)
-        .run({ choices: [], quietMs, isCommand: false, stoppedOn: context.node });
+        .run({ choices: [], quietMs, isCommand: false, cause: { kind: 'afterStop', node: context.node, unit } });
     },
   }),
 };

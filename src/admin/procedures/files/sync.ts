@@ -29,17 +29,23 @@ import { filesOn } from './parcels.ts';
 import { versionName, withLock } from './store.ts';
 import { askBoth, type Choice, type Copy, copyFrom, isSingleFile, type PathState, statesOf } from './survey.ts';
 
+export type SyncCause =
+  | { readonly kind: 'background' | 'beforeMove' | 'command' }
+  /** The edits on `node` follow its unit even during a procedure. */
+  | { readonly kind: 'afterStop'; readonly node: string; readonly unit: string };
+
 export interface SyncRequest {
   readonly choices: readonly Choice[];
   /** The time for which the files must not have changed. */
   readonly quietMs: number;
-  /** A command also repeats a copy that was undone a moment ago. */
-  readonly isCommand: boolean;
-  /** The caller is no procedure, and so must wait for one that is running or unfinished. The default is `!isCommand`. */
-  readonly isAutomatic?: boolean;
-  /** The node on which a service has just stopped. Its edits follow the service even during a procedure. */
-  readonly stoppedOn?: string;
+  readonly cause: SyncCause;
 }
+
+/** Release 1.2.0 reads only `isCommand`, and sends no cause. */
+type SentRequest = Omit<SyncRequest, 'cause'> & { readonly isCommand: boolean; readonly cause?: SyncCause };
+
+/** These also repeat a copy that was undone a moment ago. */
+const isCommand = ({ kind }: SyncCause): boolean => kind === 'command' || kind === 'beforeMove';
 
 /** A problem, and the paths that it has kept from being equal or in use. */
 export interface Setback extends Pick<Trouble, 'rejected'> {
@@ -113,7 +119,8 @@ class Sync {
 
   async run(): Promise<Result<Setback[]>> {
     const pair = this.#pair;
-    const { quietMs, choices, isCommand, isAutomatic = !isCommand } = this.#request;
+    const { quietMs, choices, cause } = this.#request;
+    const isAutomatic = cause.kind !== 'command';
     const both = await askBoth(pair, (steps) => steps.inspectWhenQuiet({ quietMs, isAutomatic, endsPatch: false }));
     if (!both.ok) {
       await this.#report([{ paths: [], problem: both.problem }]);
@@ -160,7 +167,8 @@ class Sync {
 
   /** The wait is no finding, and the findings from before the procedure stay. */
   async #pause(node: string, both: readonly Inspection[], states: readonly PathState[]): Promise<Setback[]> {
-    const sender = both.find((one) => one.node === this.#request.stoppedOn && one.marks?.length === 0);
+    const { cause } = this.#request;
+    const sender = both.find((one) => cause.kind === 'afterStop' && one.node === cause.node && one.marks?.length === 0);
     const copies = states.flatMap((one) =>
       one.kind === 'copy' && one.from.node === sender?.node && !one.merged ? one : [],
     );
@@ -197,7 +205,7 @@ class Sync {
 
   /** Returns the recent undo of these copies. Each attempt puts the rejected files in place for a moment. */
   #rejectionOf(copies: readonly Copy[]): Trouble | undefined {
-    const troubles = this.#request.isCommand ? [] : readTroubles(this.#pair.directories);
+    const troubles = isCommand(this.#request.cause) ? [] : readTroubles(this.#pair.directories);
     return troubles.find(
       ({ rejected }) => rejected?.digests === digestsOf(copies) && uptime() - rejected.at < retryAfterUndoSeconds,
     );
@@ -323,15 +331,18 @@ async function withPair<Value>(
 
 export const syncSteps: StepTable<{
   readonly background: NodeStep<object, unknown>;
-  readonly run: NodeStep<SyncRequest, Setback[]>;
+  readonly run: NodeStep<SentRequest, Setback[]>;
 }> = {
   name: 'fileSync',
   on: (context) => ({
-    run: (request) => withPair(context, (pair) => syncHere(pair, request)),
+    run: (request) =>
+      withPair(context, (pair) =>
+        syncHere(pair, { cause: { kind: request.isCommand ? 'command' : 'background' }, ...request }),
+      ),
     background: () =>
       withPair<unknown>(context, async (pair) =>
         deciderOf(pair.nodes) === context.node && (await checkOnline(pair)).ok
-          ? syncHere(pair, { choices: [], quietMs: backgroundQuietMs, isCommand: false })
+          ? syncHere(pair, { choices: [], quietMs: backgroundQuietMs, cause: { kind: 'background' } })
           : // A host on its own still undoes an interrupted copy, and records the signs of a restore.
             filesOn(pair, context.node).inspectWhenQuiet({ quietMs: backgroundQuietMs, endsPatch: false }),
       ),
@@ -343,7 +354,7 @@ export async function syncAll(directories: Directories): Promise<Result<Problem[
   const status = await ask(directories.runDir, 'status', {});
   if (!status.ok || status.value.resourceManager !== 'crm') return success([]);
   return withPair({ ...directories, node: status.value.node }, async (pair) =>
-    (await checkOnline(pair)).ok ? syncNow(pair, [], [], true) : success([]),
+    (await checkOnline(pair)).ok ? syncNow(pair, [], [], 'beforeMove') : success([]),
   );
 }
 
@@ -352,10 +363,10 @@ export async function syncNow(
   pair: RunningPair,
   choices: readonly Choice[],
   paths: readonly string[],
-  isAutomatic = false,
+  kind: 'command' | 'beforeMove' = 'command',
 ): Promise<Result<Problem[]>> {
   const decider = deciderOf(pair.nodes);
-  const request = { choices, quietMs: commandQuietMs, isCommand: true, isAutomatic };
+  const request = { choices, quietMs: commandQuietMs, isCommand: true, cause: { kind } };
   const attempt = (): Promise<Result<Setback[]>> =>
     decider === pair.nodes[0] ? syncHere(pair, request) : pair.on(decider, syncSteps).run(request);
   const isTransient = ({ problem }: Setback): boolean => /^kept-files-(busy|changing)$/.test(problem.code);

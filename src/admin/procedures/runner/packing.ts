@@ -1,15 +1,16 @@
 /** Compresses the input and the result of a step, so that a folder of settings fits into one message. */
-import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
+import { brotliDecompressSync } from 'node:zlib';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { packText } from '../../../io/system/packing.ts';
 import { packedLengthMax } from '../../../protocol/postgresql-setup.ts';
 
 const expandedBytesMax = 4 << 20;
 const parseObject: JsonParser<object> = jsonParser({ type: 'object' });
 
 export function pack(value: object, tooLargeCode = 'postgresql-settings-too-large'): Result<string> {
-  const bytes = Buffer.from(JSON.stringify(value));
-  const packed = bytes.length > expandedBytesMax ? undefined : brotliCompressSync(bytes).toString('base64');
+  const text = JSON.stringify(value);
+  const packed = Buffer.byteLength(text) > expandedBytesMax ? undefined : packText(text);
   return packed !== undefined && packed.length <= packedLengthMax ? success(packed) : failure(tooLargeCode);
 }
 

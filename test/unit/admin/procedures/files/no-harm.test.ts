@@ -67,6 +67,13 @@ const expectBoth = (files: object): void => expect([hosts.read('node1'), hosts.r
 const check = (self: Node): Promise<unknown> =>
   hosts.as(self, () => filesCheck.run({ self, peer: '', directories: hosts.context(self) } as never));
 
+/** A procedure is running meanwhile. */
+async function copyAfterStop(): Promise<void> {
+  const unlock = await takeLock(hosts.context('node1').runDir);
+  const cause = { kind: 'afterStop', node: 'node1', unit: 'web.service' } as const;
+  await syncHere(hosts.pair, { choices: [], quietMs: 30, cause }).finally(unlock);
+}
+
 function setSickness(stage: string): void {
   const known = join(hosts.context('node2').runDir, 'known');
   fs.mkdirSync(join(known, 'reboot/node2'), { recursive: true });
@@ -118,7 +125,7 @@ describe('a procedure', () => {
     expect(await hosts.sync().finally(unlock)).toEqual(['paused']);
     const records = taskRecordsIn(stateDir);
     records.write({ task: 'patch', nodes: [node, ''], request: {}, plan: {}, begun: 1, direction: 'undo', notes: {} });
-    expect(await syncNow(hosts.pair, [], [], true)).toMatchObject({ value: [{ code: 'kept-files-paused' }] });
+    expect(await syncNow(hosts.pair, [], [], 'beforeMove')).toMatchObject({ value: [{ code: 'kept-files-paused' }] });
     expect(await check(node)).toMatchObject({ findings: [] });
     expect(hosts.read('node1')).toEqual(first);
     records.remove();
@@ -131,8 +138,7 @@ describe('a procedure', () => {
     async (isPatched) => {
       if (isPatched) setMark(hosts.context('node1'), 'patched');
       hosts.write('node1', { 'site/key': 'key 2' });
-      const unlock = await takeLock(hosts.context('node1').runDir);
-      await syncHere(hosts.pair, { choices: [], quietMs: 30, isCommand: false, stoppedOn: 'node1' }).finally(unlock);
+      await copyAfterStop();
       expect(hosts.read('node2')['site/key']).toBe(isPatched ? 'key 1' : 'key 2');
     },
   );
@@ -168,8 +174,7 @@ describe('a procedure', () => {
     hosts.write('node2', { 'site/main': 'patched' });
     for (const key of ['key 2', 'key 3']) {
       hosts.write('node1', { 'site/key': key });
-      const unlock = await takeLock(hosts.context('node1').runDir);
-      await syncHere(hosts.pair, { choices: [], quietMs: 30, isCommand: false, stoppedOn: 'node1' }).finally(unlock);
+      await copyAfterStop();
       expect(hosts.read('node2')).toEqual({ ...first, 'site/key': key, 'site/main': 'patched' });
     }
     expect(await hosts.sync()).toEqual(['untried node2']);

@@ -127,7 +127,7 @@ export class TwoHosts {
 
   /** Runs the copying in the background once, and returns the problems. */
   async sync(): Promise<string[]> {
-    const result = await syncHere(this.pair, { choices: [], quietMs: 30, isCommand: false });
+    const result = await syncHere(this.pair, { choices: [], quietMs: 30, cause: { kind: 'background' } });
     // The kernel's clock for files is coarse, and the next edit needs a later time.
     await delay(30);
     return (result.ok ? result.value : [result]).map(({ problem: { code, fields } }) =>
