@@ -34,6 +34,7 @@ export interface HostSteps {
     readonly version: string;
     readonly deliveries: readonly Delivery[];
     readonly files: readonly string[];
+    readonly beforeStartOf?: string | undefined;
   }>;
   readonly propose: NodeStep<{ readonly agreed: records.Agreements }>;
   readonly agree: NodeStep<{ readonly agreed: records.Agreements }>;
@@ -175,10 +176,13 @@ export const hostSteps: StepTable<HostSteps> = {
       findUses: step((set) => findUses(context, set)),
       configure: locked(({ sets }) => configure(context, sets)),
       offer: locked(({ agreed, wanted }) => offer(context, agreed, wanted)),
-      install: locked(async ({ version, deliveries, files }) => {
+      install: locked(async ({ version, deliveries, files, beforeStartOf }) => {
         const decoded = files.map((text) => Buffer.from(text, 'base64'));
         const contents = new Map(decoded.map((bytes) => [digestOf(bytes), bytes]));
-        return install(context, version, deliveries, contents, { services: await workingServices(context) });
+        return install(context, version, deliveries, contents, {
+          services: await workingServices(context),
+          beforeStartOf,
+        });
       }),
       agree: locked(({ agreed }) => changeState(context, (state) => withAgreed(state, agreed))),
       propose: locked(({ agreed }) => propose(context, agreed)),

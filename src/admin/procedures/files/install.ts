@@ -22,6 +22,7 @@ import {
 } from '../../../io/kept-files/records.ts';
 import { Obstacle, shownName } from '../../../io/kept-files/walk.ts';
 import { TreeWriter } from '../../../io/kept-files/write-tree.ts';
+import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
 import type { NodeContext } from '../runner/node-steps.ts';
 import { readersOf, runTests, surveyServices } from './services.ts';
 import { delayStarts, updateBootUnit } from './start-order.ts';
@@ -46,6 +47,8 @@ interface InstallOptions {
   readonly services?: readonly string[];
   /** Files that have just served need no test, which a failing service could prevent. */
   readonly isUntested?: boolean;
+  /** The copy is meant for the start of this unit, and must not change the files under it. */
+  readonly beforeStartOf?: string | undefined;
 }
 
 export function requireAllowed(path: string, { haDir, stateDir, runDir }: NodeContext): void {
@@ -69,7 +72,7 @@ export async function install(
   version: string,
   deliveries: readonly Delivery[],
   contents: Contents,
-  { services = [], isUntested = false }: InstallOptions = {},
+  { services = [], isUntested = false, beforeStartOf }: InstallOptions = {},
 ): Promise<void> {
   const paths = deliveries.map(({ path }) => path);
   const sets = requireAdded(context, paths);
@@ -84,6 +87,8 @@ export async function install(
     throw error;
   });
   try {
+    const [unit] = beforeStartOf === undefined ? [] : await showUnits([beforeStartOf]);
+    if (unit && !/^(inactive|failed)$/.test(propertyOf(unit, 'ActiveState'))) throw new Obstacle('kept-files-busy', {});
     for (const [at, { path, parents }] of deliveries.entries()) {
       const writer = new TreeWriter(path, contents);
       writer.makeParents(parents);

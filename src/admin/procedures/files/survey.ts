@@ -136,7 +136,11 @@ const holdsFiles = (state: PathState): boolean =>
 const sidesIn = ([{ node }]: Both<Inspection>, { from, to }: Copy): Both<Readable> =>
   from.node === node ? [from, to] : [to, from];
 
-export function statesOf(both: Both<Inspection>, choices: readonly Choice[] = []): PathState[] {
+export function statesOf(
+  both: Both<Inspection>,
+  choices: readonly Choice[] = [],
+  mayHold: (state: PathState) => boolean = () => true,
+): PathState[] {
   const sets = both.flatMap((one) => one.sets);
   const states = [...new Set(pathsOf(sets))].map((path) =>
     stateOf(
@@ -148,7 +152,7 @@ export function statesOf(both: Both<Inspection>, choices: readonly Choice[] = []
   return states.map((state) => {
     const { path } = state;
     const together = pathsOf(sets.filter(({ paths }) => paths.includes(path)));
-    const other = states.find((one) => holdsFiles(one) && together.includes(one.path))?.path;
+    const other = states.find((one) => holdsFiles(one) && mayHold(one) && together.includes(one.path))?.path;
     return state.kind === 'copy' && isSingleFile(state.from) && other !== undefined
       ? {
           kind: 'held',

@@ -22,7 +22,7 @@ import { checkReadiness } from '../../readiness.ts';
 import { activitySteps } from '../runner/activity.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
-import { onBoth, type RunningPair, runningPair } from '../runner/running-pair.ts';
+import { type Both, onBoth, type RunningPair, runningPair } from '../runner/running-pair.ts';
 import { checkOnline } from '../runner/wait.ts';
 import type { Inspection, Readable } from './inspect.ts';
 import { filesOn } from './parcels.ts';
@@ -70,6 +70,8 @@ const choicesLeft = (choices: readonly Choice[], setbacks: readonly Setback[]): 
   choices.filter(
     ({ path }) => !setbacks.some(({ paths, problem }) => problem.code === takenBack && paths.includes(path)),
   );
+
+const isPatched = (state: PathState): boolean => state.kind === 'held' && state.problem.code === 'kept-files-untried';
 
 const newId = (): string => randomBytes(9).toString('base64url');
 
@@ -166,15 +168,16 @@ class Sync {
   }
 
   /** The wait is no finding, and the findings from before the procedure stay. */
-  async #pause(node: string, both: readonly Inspection[], states: readonly PathState[]): Promise<Setback[]> {
+  async #pause(node: string, both: Both<Inspection>, states: readonly PathState[]): Promise<Setback[]> {
     const { cause } = this.#request;
     const sender = both.find((one) => cause.kind === 'afterStop' && one.node === cause.node && one.marks?.length === 0);
-    const copies = states.flatMap((one) =>
+    // A patched file stays on its host, so the other files of its set cannot wait for it.
+    const copies = statesOf(both, [], (one) => !isPatched(one)).flatMap((one) =>
       one.kind === 'copy' && one.from.node === sender?.node && !one.merged ? one : [],
     );
     if (sender !== undefined && copies.length > 0) await this.#copyAll(copies, sender.sets);
     for (const one of states)
-      if (sender !== undefined && one.kind === 'held' && one.problem.code === 'kept-files-untried')
+      if (sender !== undefined && one.kind === 'held' && isPatched(one))
         await this.#copyToPatched(copyFrom(one.path, one.sides!, sender.node));
     const paths = states.flatMap(({ kind, path }) => (kind === 'equal' ? [] : path));
     const setback = { paths, problem: { code: 'kept-files-paused', fields: { host: node } } };
@@ -277,7 +280,14 @@ class Sync {
       ...(merged === undefined ? { lineage } : { sends: from.digest }),
     }));
     const version = versionName(this.#request.choices.some(({ isRevert }) => isRevert));
-    const installed = await filesOn(this.#pair, receiver).install({ version, deliveries, files: files.value });
+    const { cause } = this.#request;
+    const beforeStartOf = cause.kind === 'afterStop' ? cause.unit : undefined;
+    const installed = await filesOn(this.#pair, receiver).install({
+      version,
+      deliveries,
+      files: files.value,
+      beforeStartOf,
+    });
     const wasUndone =
       !installed.ok && /^kept-files-(rejected|not-replaced|writer-gets-root)$/.test(installed.problem.code);
     const isRejected = !installed.ok && installed.problem.code === 'kept-files-rejected';

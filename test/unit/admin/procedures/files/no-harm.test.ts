@@ -22,6 +22,9 @@ const newWorld = () => ({
   isCommandRunning: false,
   isServing: false,
   isDown: false,
+  hasMoved: false,
+  requests: 0,
+  stopsAfter: Number.POSITIVE_INFINITY,
   failures: 0,
   onFailure: () => {},
 });
@@ -37,8 +40,9 @@ vi.mock('../../../../../src/readiness/host/file-systems.ts', () => ({
 }));
 vi.mock('../../../../../src/readiness/unit-properties.ts', async (original) => ({
   ...(await original<object>()),
-  showUnits: async (units: string[]) => units.map(() => ({})),
-  propertyOf: () => (world.isCommandRunning ? 'activating' : 'inactive'),
+  showUnits: async (units: string[]) => units.map((unit) => ({ unit })),
+  propertyOf: ({ unit }: { unit: string }) =>
+    (unit === 'web.service' ? world.hasMoved : world.isCommandRunning) ? 'activating' : 'inactive',
 }));
 // The service runs on node1, and its request fails while the file `bad` exists there.
 vi.mock('../../../../../src/client/connection.ts', () => ({
@@ -46,12 +50,15 @@ vi.mock('../../../../../src/client/connection.ts', () => ({
     if (!world.isServing) return { ok: false, problem: { code: 'daemon-not-running', fields: {} } };
     const resources = [{ key: 'web', on: { node1: { state: 'running' } } }];
     if (verb !== 'askAsClient') return { ok: true, value: { cluster: { resources } } };
-    const isBad = fs.existsSync(join(hosts.site, 'bad'));
+    if (++world.requests > world.stopsAfter) return { ok: true, value: { health: [] } };
+    const isLate = fs.existsSync(join(hosts.site, 'late')) && world.requests > 10;
+    const isBad = fs.existsSync(join(hosts.site, 'bad')) || isLate || world.requests === world.stopsAfter;
+    const refusal = fs.existsSync(join(hosts.site, 'deny')) ? { cause: 'the HTTP status is 403' } : undefined;
     const isSlow = fs.existsSync(join(hosts.site, 'slow')) && world.failures < 2;
     if (isBad) world.onFailure();
     world.failures += Number(isBad || isSlow);
     const failure = isBad || isSlow || world.isDown ? { cause: 'it answers with 403' } : undefined;
-    return { ok: true, value: { health: [{ key: 'web', unit: 'web.service', state: 'active', failure }] } };
+    return { ok: true, value: { health: [{ key: 'web', unit: 'web.service', state: 'active', failure, refusal }] } };
   },
 }));
 
@@ -179,6 +186,30 @@ describe('a procedure', () => {
     }
     expect(await hosts.sync()).toEqual(['untried node2']);
     expect(hosts.read('node1')).toEqual({ ...first, 'site/key': 'key 3' });
+  });
+
+  it.each([false, true])('copies nothing after a stop once the peer has started the unit (patched: %s)', async (is) => {
+    if (is) setMark(hosts.context('node2'), 'patched');
+    const own = is ? { 'site/main': 'patched' } : {};
+    hosts.write('node1', { 'site/key': 'saved at the stop' });
+    hosts.write('node2', own);
+    world.hasMoved = true;
+    await copyAfterStop();
+    expect(hosts.read('node2')).toEqual({ ...first, ...own });
+  });
+
+  it.each([
+    ['patched', 'b 2'],
+    ['in conflict', 'b 1'],
+  ])('lets a single file follow its service only if the other one is patched: it is %s', async (state, text) => {
+    hosts.write('node1', { a: 'a 1', b: 'b 1' });
+    await hosts.add({ paths: ['a', 'b'].map((name) => join(hosts.root, name)) });
+    if (state === 'patched') setMark(hosts.context('node2'), 'patched');
+    else hosts.write('node1', { a: 'a 2' });
+    hosts.write('node2', { a: 'a 3' });
+    hosts.write('node1', { b: 'b 2' });
+    await copyAfterStop();
+    expect(hosts.read('node2')).toMatchObject({ a: 'a 3', b: text });
   });
 
   it.each(['outdates each choice', 'has release 1.2.0'])('that is complete holds nothing if a host %s', async (how) => {
