@@ -35,6 +35,8 @@ export interface ServiceHealth {
   /** It changes with each restart. */
   readonly activeSince?: string;
   readonly failure?: RequestFailure;
+  /** An error that the request tolerates. */
+  readonly refusal?: RequestFailure;
 }
 
 /** `ports` only reads the listening sockets, and `propose` also tries protocols on them. */

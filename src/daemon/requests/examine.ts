@@ -1,6 +1,6 @@
 /** Examines a unit at once, for a command that cannot wait for the unit's monitor. */
 import type { AddressedRequest } from '../../core/network/client-request.ts';
-import { sendRequest } from '../../io/requests/send.ts';
+import { judgeRequest } from '../../io/requests/send.ts';
 import type { ServiceHealth } from '../../protocol/requests.ts';
 import type { ServicePrograms } from './programs.ts';
 
@@ -18,9 +18,9 @@ export async function examine(
   programs: Pick<ServicePrograms, 'property'>,
   { key, unit, type, request }: Subject,
 ): Promise<ServiceHealth[]> {
-  const failure = request && (await sendRequest(request, timeouts));
+  const faults = request && (await judgeRequest(request, timeouts));
   const state = await programs.property(unit, 'ActiveState');
   if (request === undefined && !/^systemd(:|$)/.test(type) && (state ?? 'inactive') === 'inactive') return [];
   const activeSince = await programs.property(unit, 'ActiveEnterTimestampMonotonic');
-  return [{ key, unit, ...(state && { state }), ...(activeSince && { activeSince }), ...(failure && { failure }) }];
+  return [{ key, unit, ...(state && { state }), ...(activeSince && { activeSince }), ...faults }];
 }

@@ -57,6 +57,8 @@ export interface Trial {
   }[];
   /** The keys of the resources that worked before. */
   readonly services: readonly string[];
+  /** Those for which an error counts even if their request tolerates it, because they had none before. */
+  readonly strict?: readonly string[];
 }
 
 export interface KeptState {

@@ -30,9 +30,20 @@ let secureContext: SecureContext | undefined;
 
 /** Returns undefined if the request has passed. */
 export async function sendRequest(request: AddressedRequest, timeouts: Timeouts): Promise<RequestFailure | undefined> {
+  return (await judgeRequest(request, timeouts)).failure;
+}
+
+/** A `refusal` is an error that the request tolerates, such as the status 403. */
+export async function judgeRequest(
+  request: AddressedRequest,
+  timeouts: Timeouts,
+): Promise<Partial<Record<'failure' | 'refusal', RequestFailure>>> {
   const parts = parseUrl(request.url);
-  if (parts === undefined) return { kind: 'wrong', cause: 'the URL is not valid' };
-  return failureOf(await exchange(parts, request.address, timeouts), request, parts);
+  if (parts === undefined) return { failure: { kind: 'wrong', cause: 'the URL is not valid' } };
+  const reply = await exchange(parts, request.address, timeouts);
+  const failure = failureOf(reply, request, parts);
+  const refusal = failureOf(reply, { ...request, accepts: 'success' }, parts);
+  return failure ? { failure } : refusal ? { refusal } : {};
 }
 
 /** A proxy rejects a malformed request by itself, whatever the state of its backends. */

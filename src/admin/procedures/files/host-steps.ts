@@ -35,11 +35,13 @@ export interface HostSteps {
     readonly deliveries: readonly Delivery[];
     readonly files: readonly string[];
     readonly beforeStartOf?: string | undefined;
+    /** An administrator wants these files, so only a failing request counts against them. */
+    readonly isChosen?: boolean;
   }>;
   readonly propose: NodeStep<{ readonly agreed: records.Agreements }>;
   readonly agree: NodeStep<{ readonly agreed: records.Agreements }>;
   /** Also takes the last copy back if a service fails with it. */
-  readonly reload: NodeStep;
+  readonly reload: NodeStep<{ readonly isBackground?: boolean }>;
   readonly report: NodeStep<{ readonly troubles: readonly records.Trouble[] }>;
   readonly readVersion: NodeStep<records.Version, Tree[]>;
   /** Puts a kept version back on this host, and keeps the present files as the version `as`. */
@@ -138,10 +140,10 @@ async function reloadAll(context: NodeContext): Promise<unknown[]> {
   return errors;
 }
 
-async function reloadAndWatch(context: NodeContext): Promise<void> {
+async function reloadAndWatch(context: NodeContext, isBackground?: boolean): Promise<void> {
   const errors = await reloadAll(context);
   const { trial } = records.readState(context);
-  const failure = trial && (await watchServices(context, trial));
+  const failure = trial && (await watchServices(context, trial, isBackground));
   if (trial && failure && (await withWholeFiles(context, () => takeBack(context, trial, failure)))) {
     await reloadAll(context);
     const hasRecovered =
@@ -176,17 +178,20 @@ export const hostSteps: StepTable<HostSteps> = {
       findUses: step((set) => findUses(context, set)),
       configure: locked(({ sets }) => configure(context, sets)),
       offer: locked(({ agreed, wanted }) => offer(context, agreed, wanted)),
-      install: locked(async ({ version, deliveries, files, beforeStartOf }) => {
+      install: locked(async ({ version, deliveries, files, beforeStartOf, isChosen }) => {
         const decoded = files.map((text) => Buffer.from(text, 'base64'));
         const contents = new Map(decoded.map((bytes) => [digestOf(bytes), bytes]));
+        const working = await workingServices(context);
+        const strict = working.flatMap(({ key, refusal }) => (isChosen || refusal ? [] : key));
         return install(context, version, deliveries, contents, {
-          services: await workingServices(context),
+          services: working.map(({ key }) => key),
+          strict,
           beforeStartOf,
         });
       }),
       agree: locked(({ agreed }) => changeState(context, (state) => withAgreed(state, agreed))),
       propose: locked(({ agreed }) => propose(context, agreed)),
-      reload: step(() => reloadAndWatch(context)),
+      reload: step(({ isBackground }) => reloadAndWatch(context, isBackground)),
       report: step(({ troubles }) => {
         makeDirectoryDurably(records.volatileFolder(context), 0o700);
         replaceDurably(records.troubleFile(context), JSON.stringify(troubles), 0o600);

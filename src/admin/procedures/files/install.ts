@@ -45,6 +45,7 @@ export interface Delivery {
 interface InstallOptions {
   /** The keys of the resources that must still work after the reload. */
   readonly services?: readonly string[];
+  readonly strict?: readonly string[];
   /** Files that have just served need no test, which a failing service could prevent. */
   readonly isUntested?: boolean;
   /** The copy is meant for the start of this unit, and must not change the files under it. */
@@ -72,7 +73,7 @@ export async function install(
   version: string,
   deliveries: readonly Delivery[],
   contents: Contents,
-  { services = [], isUntested = false, beforeStartOf }: InstallOptions = {},
+  { services = [], strict = [], isUntested = false, beforeStartOf }: InstallOptions = {},
 ): Promise<void> {
   const paths = deliveries.map(({ path }) => path);
   const sets = requireAdded(context, paths);
@@ -111,7 +112,7 @@ export async function install(
       ...store.withAgreed(state, Object.fromEntries(agreed)),
       versions: store.withVersion(state, { name: version, paths }),
       unloaded: [...new Set([...state.unloaded, ...units, ...readers.map(({ unit }) => unit.name)])],
-      trial: services.length === 0 ? undefined : { version, paths: tried, services },
+      trial: services.length === 0 ? undefined : { version, paths: tried, services, strict },
     }));
   } finally {
     store.endCopy(context);

@@ -280,13 +280,15 @@ class Sync {
       ...(merged === undefined ? { lineage } : { sends: from.digest }),
     }));
     const version = versionName(this.#request.choices.some(({ isRevert }) => isRevert));
-    const { cause } = this.#request;
+    const { cause, choices } = this.#request;
+    const isChosen = cause.kind === 'command' && choices.some(({ path }) => paths.includes(path));
     const beforeStartOf = cause.kind === 'afterStop' ? cause.unit : undefined;
     const installed = await filesOn(this.#pair, receiver).install({
       version,
       deliveries,
       files: files.value,
       beforeStartOf,
+      isChosen,
     });
     const wasUndone =
       !installed.ok && /^kept-files-(rejected|not-replaced|writer-gets-root)$/.test(installed.problem.code);
@@ -294,7 +296,7 @@ class Sync {
     const rejected = wasUndone ? { digests: digestsOf(copies), at: uptime() } : undefined;
     this.#note(paths, explained(installed, isRejected ? { sender } : { receiver }), rejected);
     if (!installed.ok) return false;
-    const reloaded = await filesOn(this.#pair, receiver).reload({});
+    const reloaded = await filesOn(this.#pair, receiver).reload({ isBackground: cause.kind === 'background' });
     if (!reloaded.ok && reloaded.problem.code === takenBack) {
       this.#note(paths, explained(reloaded, { sender }));
       return false;

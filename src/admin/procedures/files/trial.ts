@@ -12,6 +12,8 @@ import { readVersion, versionName } from './store.ts';
 
 /** The former processes of a service still answer for a moment after its reload. */
 const passesMin = 3;
+/** Nobody waits for a copy in the background, so it is watched for longer. */
+const backgroundPasses = 15;
 /** A reload may interrupt the service briefly. The monitor of the requests restarts it only after 15 s. */
 const failuresMax = 5;
 const failingMsMax = 10_000;
@@ -22,30 +24,40 @@ async function examine({ runDir }: NodeContext, keys: readonly string[]): Promis
   return (answer.ok && answer.value.health) || [];
 }
 
-const causeOf = ({ failure, state = 'active' }: ServiceHealth): string | undefined =>
-  failure?.cause ?? (['failed', 'inactive'].includes(state) ? `the unit is ${state}` : undefined);
+const causeOf = (
+  { key, failure, refusal, state = 'active' }: ServiceHealth,
+  strict: readonly string[] = [],
+): string | undefined =>
+  (failure ?? (strict.includes(key) ? refusal : undefined))?.cause ??
+  (['failed', 'inactive'].includes(state) ? `the unit is ${state}` : undefined);
 
-/** Returns the keys of the resources that run here, and that pass their request if they have one. */
-export async function workingServices(context: NodeContext): Promise<string[]> {
+/** Returns the resources that run here, and that pass their request if they have one. */
+export async function workingServices(context: NodeContext): Promise<ServiceHealth[]> {
   const status = await ask(context.runDir, 'status', {});
   const resources = (status.ok && status.value.cluster?.resources) || [];
   const keys = resources.flatMap(({ key, on }) => (on[context.node]?.state === 'running' ? key : []));
   const health = keys.length === 0 ? [] : await examine(context, keys);
-  return health.flatMap((one) => (causeOf(one) === undefined ? one.key : []));
+  return health.filter((one) => causeOf(one) === undefined);
 }
 
-export async function watchServices(context: NodeContext, { services }: Trial): Promise<Failure | undefined> {
-  const beganMs = performance.now();
+export async function watchServices(
+  context: NodeContext,
+  { services, strict }: Trial,
+  isLong = false,
+): Promise<Failure | undefined> {
+  let passedMs = performance.now();
   let failed: ServiceHealth | undefined;
-  for (let passes = 0, failures = 0; passes < passesMin; ) {
+  for (let passes = 0, failures = 0; passes < (isLong ? backgroundPasses : passesMin); ) {
     await delay(pauseMs);
     const health = await examine(context, services);
+    // A move must not wait, and its stop may have made the last request fail.
+    if (passes >= passesMin && failures <= 1 && health.length < services.length) return undefined;
     // A service that the cluster stops after its failure is no longer listed.
     const isListed = health.some(({ key }) => key === failed?.key);
-    failed = health.find((one) => causeOf(one) !== undefined) ?? (isListed ? undefined : failed);
-    if (failed === undefined) passes += 1;
-    else if (++failures >= failuresMax || (failures > 1 && performance.now() - beganMs > failingMsMax))
-      return { unit: failed.unit, cause: causeOf(failed)! };
+    failed = health.find((one) => causeOf(one, strict) !== undefined) ?? (isListed ? undefined : failed);
+    if (failed === undefined) [passes, passedMs] = [passes + 1, performance.now()];
+    else if (++failures >= failuresMax || (failures > 1 && performance.now() - passedMs > failingMsMax))
+      return { unit: failed.unit, cause: causeOf(failed, strict)! };
   }
   return undefined;
 }

@@ -21,7 +21,7 @@ it.each([
 });
 
 it('sends the request each time', async () => {
-  const statuses = [200, 500];
+  const statuses = [200, 500, 403];
   const server = createServer((_, response) => response.writeHead(statuses.shift()!).end());
   onTestFinished(() => void server.close());
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -31,4 +31,9 @@ it('sends the request each time', async () => {
     { key: 'shop', unit: 'shop.service', state: 'active', activeSince: '7' },
   ]);
   expect(await examine(showing('active'), asked)).toMatchObject([{ failure: { cause: 'the HTTP status is 500' } }]);
+  const [tolerated] = await examine(showing('active'), {
+    ...asked,
+    request: { ...asked.request, accepts: 'below500' },
+  });
+  expect([tolerated?.failure, tolerated?.refusal?.cause]).toEqual([undefined, 'the HTTP status is 403']);
 });

@@ -312,6 +312,28 @@ describe('a copy to the serving host', () => {
     expect(hosts.read('node1')).toEqual({ ...first, 'other/a': '2' });
   });
 
+  it.each(['late', 'deny'])('is taken back if the answer gets worse in another way: %s', async (name) => {
+    hosts.write('node2', { [`site/${name}`]: name });
+    expect(await hosts.sync()).toEqual(['taken-back node1']);
+    expect(hosts.read('node1')).toEqual(first);
+  });
+
+  it('may deny the request if a command has chosen it, and later copies may do so too', async () => {
+    hosts.write('node2', { 'site/deny': 'deny' });
+    await hosts.sync();
+    await keep('node2');
+    hosts.write('node2', { 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual([]);
+    expectBoth({ ...first, 'site/deny': 'deny', 'site/key': 'key 2' });
+  });
+
+  it('stays, and delays no move, if the service is stopped during a later request', async () => {
+    world.stopsAfter = 6;
+    hosts.write('node2', { 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual([]);
+    expect(world.requests).toBe(7);
+  });
+
   it('is discarded by a choice after it was taken back', async () => {
     hosts.write('node2', { 'site/bad': 'bad' });
     await hosts.sync();
