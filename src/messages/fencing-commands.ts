@@ -18,6 +18,10 @@ export const fencingCommandMessages = {
     advice:
       'Add its authority to the trusted ones of both hosts, and use the name in the certificate. Or add --insecure, with which others on that network could obtain the password.',
   },
+  'fencing-proxmox-agent-old': {
+    what: 'fence_pve[ on {from}] is too old: it lacks the parameter pve_node_auto.',
+    advice: 'Install fence-agents 4.11 or later on both hosts.',
+  },
   'fencing-machine-unknown': {
     what: 'No single machine matches {node}. The account sees {found}.',
     advice:

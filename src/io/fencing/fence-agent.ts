@@ -18,7 +18,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isFlagSet, readMetadata } from '../../core/agent-kit/read-metadata.ts';
 import { nodeName } from '../../core/base/types.ts';
-import { type FenceDevice, hostCheckOf, outletsIn, plugOf } from '../../core/config/fencing/fence-device.ts';
+import {
+  type FenceDevice,
+  fenceProgramOf,
+  hostCheckOf,
+  outletsIn,
+  plugOf,
+} from '../../core/config/fencing/fence-device.ts';
 import { sbdAgentTimeoutMs, sbdDisksOf, usesSbd } from '../../core/config/fencing/sbd.ts';
 import { isStorageDevice } from '../../core/config/fencing/storage-fencing.ts';
 import type { ProcessResult } from '../process/agent-process.ts';
@@ -31,6 +37,7 @@ import {
   unconfirmedReport,
 } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';
+import { callProxmoxAgent } from './proxmox-locks.ts';
 import { readSbdSettings } from './sbd-settings.ts';
 
 export const statusIsOff = 2;
@@ -73,12 +80,16 @@ const harmlessActions = /^(on|status|monitor|list|list-status|meta-?data|manpage
 
 /** `isOneOfSeveral`: other devices of a level feed the same machine, so a reset by this one alone would not stop it. */
 export function createFenceAgent(device: FenceDevice, file: string, isOneOfSeveral = false): FenceAdapter {
-  const callAgent = (
+  function callAgent(
     run: FenceRun,
     action: string,
     target: string,
     capabilities: Capabilities,
-  ): Promise<ProcessResult> => run.call({ file, args: [], input: inputOf(device, action, target, capabilities) });
+  ): Promise<ProcessResult> {
+    const input = inputOf(device, action, target, capabilities);
+    const call = (): Promise<ProcessResult> => run.call({ file, args: [], input });
+    return fenceProgramOf(device.type) === 'fence_pve' ? callProxmoxAgent(input, run, call) : call();
+  }
   // As in Pacemaker, `pcmk_reboot_action=off` turns a reset into a power-off.
   const rebootAction = parameterOf(device, 'pcmk_reboot_action');
   const staysOff = rebootAction === 'off';

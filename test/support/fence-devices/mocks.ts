@@ -11,10 +11,14 @@ export interface MockMachine {
   readonly mac: string;
   isOn(): boolean;
   switchTo(order: 'on' | 'off' | 'reset'): unknown;
+  /** Proxmox only. A hibernated guest is off, and has the lock `suspended` and a `vmstate`. */
+  readonly config?: { lock?: string; vmstate?: string };
 }
 
 /** `admin` may switch. `viewer` may not. `hidden` may not either, and cannot read its own rights. */
 export const mockUsers = ['admin', 'viewer', 'hidden'];
+/** On Proxmox, `owner` may also change a guest's disks. */
+const pveUsers = [...mockUsers, 'owner'];
 export const devicePassword = 'Kx9 $"&+%=\'\\ü';
 
 type Answer = readonly [status: number, body?: unknown];
@@ -70,7 +74,7 @@ export const proxmoxMock =
     const path = url.replace('/api2/json/', '');
     if (path === 'access/ticket') {
       const form = new URLSearchParams(body);
-      const name = mockUsers.find((one) => `${one}@pve` === form.get('username'));
+      const name = pveUsers.find((one) => `${one}@pve` === form.get('username'));
       return name && form.get('password') === devicePassword
         ? ok({ ticket: name, CSRFPreventionToken: 'token' })
         : [401];
@@ -83,6 +87,7 @@ export const proxmoxMock =
       type: 'qemu',
       name: machine.name,
       status: machine.isOn() ? 'running' : 'stopped',
+      lock: machine.config?.lock,
     }));
     if (path === 'cluster/resources?type=vm') return ok(guests);
     if (path === 'nodes') return ok(guests.map(({ node }) => ({ node })));
@@ -94,10 +99,23 @@ export const proxmoxMock =
     const at = guests.findIndex((guest) => guest.node === node && guest.vmid === Number(vmid));
     const machine = machines[at];
     if (machine === undefined) return [500, { data: null }];
-    if (rest === 'config')
-      return ok({ smbios1: `uuid=${machine.uuid}`, net0: `virtio=${machine.mac.toUpperCase()},bridge=vmbr0` });
-    if (method === 'GET') return ok(guests[at]);
-    if (user !== 'admin' || headers['csrfpreventiontoken'] !== 'token') return [403, { data: null }];
-    machine.switchTo(pveOrders[rest?.replace('status/', '') as keyof typeof pveOrders]);
+    const { config = {} } = machine;
+    const net0 = `virtio=${machine.mac.toUpperCase()},bridge=vmbr0`;
+    if (method === 'GET')
+      return ok(rest === 'config' ? { smbios1: `uuid=${machine.uuid}`, net0, ...config } : guests[at]);
+    const isAllowed = user === 'owner' || (user === 'admin' && rest !== 'config');
+    if (!isAllowed || headers['csrfpreventiontoken'] !== 'token') return [403, { data: null }];
+    const isLocked = config.lock !== undefined && config.lock !== 'suspended';
+    const dropMemory = (): unknown => Object.assign(config, { lock: undefined, vmstate: undefined });
+    if (rest === 'config') {
+      if (isLocked || method !== 'PUT' || body !== 'delete=vmstate') return [500, { data: null }];
+      dropMemory();
+      return ok(null);
+    }
+    const order = pveOrders[rest?.replace('status/', '') as keyof typeof pveOrders];
+    // The answer only names a task, which fails later if the guest is locked. A start uses up the saved memory.
+    if (isLocked || (config.lock !== undefined && order !== 'on')) return ok('UPID:task');
+    machine.switchTo(order);
+    if (order === 'on') dropMemory();
     return ok('UPID:task');
   };

@@ -13,6 +13,7 @@ import {
   bmcOf,
   devicePackages,
   giveFirmware,
+  guestConfigs,
   ipmiPassword,
   redfishOf,
   showUuid,
@@ -283,6 +284,33 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         words('proxmox', 'admin@pve', `https://${clientAddress}:8006/`, '--insecure'),
       ),
       'a hung node is fenced, and the service moves': failsOver,
+      'the devices are removed': removes,
+    },
+    'proxmox-locks': {
+      'the devices are added': async () => {
+        await pairbeat(node1, ...words('proxmox', 'admin@pve', clientAddress, '--insecure', '--no-reset'));
+      },
+      'a hibernated guest is neither started nor taken over until its memory is deleted': async () => {
+        await isProtected(node1);
+        const active = activeHost(site);
+        const [peer, config] = [site.peerOf(active), guestConfigs[active.name]!];
+        Object.assign(config, { lock: 'suspended', vmstate: 'local:state' });
+        await active.powerOff();
+        await until('the status names the remedy', async () => /--delete\s+vmstate/.test(await statusOn(peer)));
+        if (process.env['TASK_TRANSCRIPT'] === '1') console.log(await statusOn(peer));
+        assert.deepEqual([active.hasPower, await peer.hasAddress(serviceAddress)], [false, false]);
+        Object.assign(config, { lock: undefined, vmstate: undefined });
+        await until('the peer has the address', () => peer.hasAddress(serviceAddress));
+        await until('the guest is started', () => active.hasPower);
+        await isOnline();
+      },
+      'a hung guest is fenced when its lock ends': async () => {
+        await isProtected(node1);
+        const config = guestConfigs[activeHost(site).name]!;
+        config.lock = 'backup';
+        setTimeout(() => Object.assign(config, { lock: undefined }), 20_000);
+        await failsOver();
+      },
       'the devices are removed': removes,
     },
     'ctrl-c': {

@@ -183,12 +183,16 @@ function followCordWithPort(host: AnyHost, port: number): void {
   host.on('cord', () => must(['nft', '-f', '-'], { input: host.hasCord ? `delete ${table}\n` : drop }));
 }
 
+/** The lock and the saved memory of each guest in the mock of Proxmox. */
+export const guestConfigs: Record<string, NonNullable<MockMachine['config']>> = { node1: {}, node2: {} };
+
 export async function startMocks(site: AnySite): Promise<void> {
   const machines = site.hosts.map(
     (host): MockMachine => ({
       name: `vm-${host.number}`,
       uuid: uuidOf(host),
       mac: macOf(host),
+      config: guestConfigs[host.name]!,
       isOn: () => host.hasPower,
       switchTo: (order) => Promise.all([order !== 'on' && host.powerOff(), order !== 'off' && host.powerOn()]),
     }),

@@ -1,10 +1,8 @@
 /** The requests to the web interface of a device. */
-import { existsSync, readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
-import { request } from 'node:https';
-import { createSecureContext, type SecureContext } from 'node:tls';
 import type { JsonParser } from '../../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../../core/base/result.ts';
+import { webRequest } from '../../../../io/fencing/web-request.ts';
 import { addressOf, bracketed, type Login, unusable } from './kind.ts';
 
 export interface WebRequest {
@@ -15,18 +13,6 @@ export interface WebRequest {
   readonly body?: string;
 }
 
-const answerBytesMax = 8 << 20;
-/** The agents trust the system's authorities, which Node.js may not. */
-const authorityFiles = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt'];
-
-let trust: SecureContext | undefined;
-
-function systemTrust(): SecureContext {
-  const file = authorityFiles.find((path) => existsSync(path));
-  trust ??= createSecureContext(file === undefined ? {} : { ca: readFileSync(file) });
-  return trust;
-}
-
 /** Some BMCs redirect each path to its form with a final slash. No other redirection is followed. */
 const wantsSlash = ({ statusCode = 0, headers }: IncomingMessage, path: string): boolean =>
   [301, 302, 307, 308].includes(statusCode) && !path.endsWith('/') && headers.location?.endsWith(`${path}/`) === true;
@@ -34,25 +20,9 @@ const wantsSlash = ({ statusCode = 0, headers }: IncomingMessage, path: string):
 export async function send(login: Login, call: WebRequest): Promise<Result<string>> {
   const { port, path, headers, body } = call;
   try {
-    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      const options = {
-        host: login.host,
-        port: login.port ?? port,
-        path,
-        method: body === undefined ? 'GET' : 'POST',
-        headers: { accept: 'application/json', ...headers },
-        agent: false,
-        rejectUnauthorized: !login.isInsecure,
-        ...(!login.isInsecure && { secureContext: systemTrust() }),
-        signal: AbortSignal.timeout(20_000),
-      };
-      request(options, resolve).on('error', reject).end(body);
-    });
-    let text = '';
-    for await (const chunk of answer.setEncoding('utf8')) {
-      text += chunk;
-      if (text.length > answerBytesMax) return unusable(login, `its answer to ${path} is too large`);
-    }
+    const server = { host: login.host, port: login.port ?? port, isInsecure: login.isInsecure };
+    const method = body === undefined ? 'GET' : 'POST';
+    const { answer, text } = await webRequest(server, { path, method, headers, body }, AbortSignal.timeout(20_000));
     if (wantsSlash(answer, path)) return send(login, { ...call, path: `${path}/` });
     const { statusCode = 0 } = answer;
     if (statusCode === 401) return unusable(login, `it refuses the user ${login.user} or the password`);

@@ -1,6 +1,12 @@
 /** A host or cluster of Proxmox VE, and its virtual machines. */
+import { dirname } from 'node:path';
+import { execa } from 'execa';
+import { readMetadata } from '../../../../core/agent-kit/read-metadata.ts';
 import { type JsonParser, jsonParser } from '../../../../core/base/json.ts';
-import { type Result, success } from '../../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../../core/base/result.ts';
+import { findFenceProgram } from '../../../../io/fencing/find-device.ts';
+import { guestOf } from '../../../../io/fencing/proxmox-guest.ts';
+import { obstacleOf } from '../../../../io/fencing/proxmox-locks.ts';
 import { fetchJson, isForbidden, passwordOf, send, type WebRequest, webParameters } from './https.ts';
 import { type Kind, type Login, type Machine, macsIn, passwordScript, unusable } from './kind.ts';
 
@@ -66,13 +72,29 @@ async function requestStatus(login: Login, handle: string, order: 'start' | 'res
   if (!session.ok) return session;
   const guest = session.value.guests.find(({ vmid }) => String(vmid) === handle);
   if (guest === undefined) return unusable(login, `its guest ${handle} does not run`);
+  // The list may be outdated, and Proxmox accepts a request that a lock then defeats.
+  const status = await fetchJson(login, session.value.requestTo(`${pathOf(guest)}/status/current`), parseObject);
+  if (!status.ok) return status;
+  const now = guestOf(handle, status.value.data);
+  const obstacle = obstacleOf(now) ?? (now.isRunning ? undefined : `its guest ${handle} does not run`);
+  if (obstacle !== undefined) return unusable(login, obstacle);
   return send(login, { ...session.value.requestTo(`${pathOf(guest)}/status/${order}`), body: '' });
+}
+
+/** An agent without metadata is not judged here, because its query fails with the real cause. */
+async function isAgentTooOld({ folder }: Login): Promise<boolean> {
+  const file = findFenceProgram(proxmox.agent, dirname(folder));
+  if (file === undefined) return false;
+  const { stdout } = await execa(file, { input: 'action=metadata\n', reject: false, timeout: 60_000 });
+  const { parameters } = readMetadata(stdout);
+  return parameters.length > 0 && !parameters.some(({ name }) => name === 'pve_node_auto');
 }
 
 export const proxmox: Kind = {
   agent: 'fence_pve',
   scripts: passwordScript,
   async list(login) {
+    if (await isAgentTooOld(login)) return failure('fencing-proxmox-agent-old');
     const session = await logIn(login);
     if (!session.ok) return session;
     const machines: Machine[] = [];

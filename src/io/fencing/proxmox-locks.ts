@@ -1,0 +1,107 @@
+/**
+ * Corrects `fence_pve`, which ignores a guest's lock. Proxmox reports a hibernated guest as stopped, and a start resumes
+ * it with its resources. So it counts as off only once its saved memory is gone. A locked guest cannot be stopped.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { ProcessResult } from '../process/agent-process.ts';
+import { exitCodeOf } from './fence-report.ts';
+import type { FenceRun } from './fence-run.ts';
+import { type AgentInput, type Guest, passwordScriptOf, readGuests } from './proxmox-guest.ts';
+
+const pollMs = 1000;
+/** A power-off is safe without the reading, so it waits no longer for it. */
+const readBeforeOffMs = 5000;
+const cancelCheckMs = 100;
+
+/** Returns why a fencing cannot switch this guest, with the remedy. */
+export function obstacleOf({ id, isRunning, lock, hasSavedMemory }: Guest): string | undefined {
+  if (isRunning && lock !== undefined)
+    return `guest ${id} has the lock "${lock}", so Proxmox refuses to stop it. End that task on Proxmox, or run "qm unlock ${id}" there if none runs`;
+  if (isRunning || !hasSavedMemory) return undefined;
+  return `guest ${id} has saved memory, as after a hibernation, and would resume with its resources. Do not start it before you have run "qm set ${id} --delete vmstate" on Proxmox`;
+}
+
+const ended = (exitCode: number, text: string): ProcessResult => ({
+  kind: 'exited',
+  exitCode,
+  output: '',
+  errorOutput: text,
+});
+
+/** Runs `callAgent` with the checks that its action needs. `text` is the agent's standard input. */
+export async function callProxmoxAgent(
+  text: string,
+  run: FenceRun,
+  callAgent: () => Promise<ProcessResult>,
+): Promise<ProcessResult> {
+  const input = parseInput(text);
+  const action = input['action']?.toLowerCase() ?? '';
+  // Only a shell could get this password. The device keeps fencing, but starts nothing that it cannot examine.
+  if (/[^\w\s/.,:@+=-]|^\w+=/.test(passwordScriptOf(input) ?? ''))
+    return action === 'on'
+      ? ended(1, 'a hibernated guest cannot be ruled out, because password_script needs a shell')
+      : callAgent();
+  if (/^(on|off|reboot|enable|disable)$/.test(action)) return (await refusal(input, action, run)) ?? callAgent();
+  const end = await callAgent();
+  const code = exitCodeOf(end);
+  const isOff = action === 'status' && code === 2;
+  // The periodic test shows beforehand if the guest cannot be read.
+  if (!isOff && !(action === 'monitor' && code === 0)) return end;
+  const guests = await tryReading(input, run, run.remainingMs(), false);
+  if (typeof guests === 'string') return ended(1, guests);
+  if (!isOff) return end;
+  if (guests.some(({ isRunning }) => isRunning)) return ended(0, 'Status: ON');
+  const [obstacle] = guests.flatMap((guest) => obstacleOf(guest) ?? []);
+  return obstacle === undefined ? end : ended(1, obstacle);
+}
+
+/**
+ * A lock is waited for as long as the attempt lasts. The guest may only be paused by that task, and an early failure
+ * would let the end of its lease permit a takeover.
+ */
+async function refusal(input: AgentInput, action: string, run: FenceRun): Promise<ProcessResult | undefined> {
+  const [isOn, isOff] = [/^(on|enable)$/.test(action), /^(off|disable)$/.test(action)];
+  let obstacle: string | undefined;
+  for (;;) {
+    const guests = await tryReading(input, run, isOff ? readBeforeOffMs : run.remainingMs(), !isOn);
+    if (typeof guests === 'string') {
+      // A reading that ran out of time leaves the previous one standing.
+      if (obstacle !== undefined && run.remainingMs() < pollMs) return ended(1, obstacle);
+      return isOff ? undefined : ended(1, guests);
+    }
+    const blocked = guests.find((guest) => obstacleOf(guest) !== undefined && (!isOn || guest.hasSavedMemory));
+    if (blocked === undefined) return undefined;
+    obstacle = obstacleOf(blocked)!;
+    if (isOn || !blocked.isRunning || run.isEnded() || run.remainingMs() < 2 * pollMs) return ended(1, obstacle);
+    await delay(pollMs);
+  }
+}
+
+/** Returns the reason if the guests cannot be read. */
+async function tryReading(
+  input: AgentInput,
+  run: FenceRun,
+  withinMs: number,
+  discards: boolean,
+): Promise<Guest[] | string> {
+  const stop = new AbortController();
+  const leftMs = Math.max(0, run.remainingMs() - withinMs);
+  const watch = setInterval(() => {
+    if (run.isEnded() || run.remainingMs() <= leftMs) stop.abort();
+  }, cancelCheckMs);
+  try {
+    return await readGuests(input, run, stop.signal, discards);
+  } catch (error) {
+    return `Proxmox does not tell whether the guest is hibernated: ${stop.signal.aborted ? 'no answer' : (error as Error).message}`;
+  } finally {
+    clearInterval(watch);
+  }
+}
+
+const parseInput = (text: string): AgentInput =>
+  Object.fromEntries(
+    [...text.matchAll(/^([\w-]+)=(.*)$/gm)].map(([, name, value]) => [
+      name!.replaceAll('-', '_'),
+      value!.trimEnd().replace(/^"(.*)"$/, '$1'),
+    ]),
+  );
