@@ -76,8 +76,10 @@ const powerCut: FailureKind = {
   draw: (_draw, context) => {
     const devices = context.fenceDevicesOf(context.standbyNode);
     const forMs = takeoverMs(context) + (devices.length > 0 ? fenceWaitMs(context) : 0);
+    // The files do not tell whether a host is physical, which would spare it the wait.
+    const kind = devices.length > 0 && fenceWaitMs(context) > 0 ? ' (simulated as a guest, with fence_wait)' : '';
     return {
-      description: `${context.nameOf(context.activeNode)}${devices.length > 0 ? ' and its fence device' : ''} had no power for ${seconds(forMs)}`,
+      description: `${context.nameOf(context.activeNode)}${devices.length > 0 ? ' and its fence device' : ''} had no power for ${seconds(forMs)}${kind}`,
       faults: [
         context.fault('fenceUnreachable', { devices, paths: [], forMs }),
         context.fault('powerLoss', { nodes: [context.activeNode], forMs }, 10),
