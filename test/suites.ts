@@ -413,6 +413,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-fencing-agent',
+    purpose: 'pairbeat add fencing with the stock agent of a power strip',
+    tier: 'release',
+    program: program('system/tasks/fencing-agent.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'ansible',
     purpose: 'The Ansible role sets up, changes and upgrades a pair',
     tier: 'release',

@@ -8,6 +8,34 @@ export const fencingCommandMessages = {
     what: '{agent} is not installed on {node}, or other users can write to it.',
     advice: 'Install the package {package} there. Debian 12 has the agent in fence-agents.',
   },
+  'fencing-agent-unsuitable': {
+    what: '{agent} on {node} does not declare that it can switch the power off and on, and report its state.',
+    advice: 'docs/reference/fencing.md describes how to configure storage fencing and other devices by hand.',
+  },
+  'fencing-parameter': {
+    what: 'The parameter {name} for {node} cannot be used: {reason}.',
+    advice: '"crm ra info stonith:{agent}" lists the parameters.',
+  },
+  'fencing-outlet-twice': {
+    what: 'The parameters name {machine} twice.',
+    advice: 'Give each node its own outlet, guest or address, as in {node}:plug=1 {peer}:plug=2.',
+  },
+  'fencing-outlets-swapped': {
+    what: '{peer} has lost its power instead of {node}, when it switched off {machine}.',
+    meaning: 'Unless {peer} had a power cut just then, the outlets are swapped.',
+    advice: 'Check the cords, or run "{command}".',
+  },
+  'fencing-stayed-up': {
+    what: '{node} kept running while the device reported {machine} as off.',
+    meaning: 'The outlet feeds another machine, or {node} has a second power supply or a battery.',
+    advice:
+      'Check whether another machine was reset. Name both outlets of two power supplies, as in {node}:plug=1,2. If a short interruption is not enough, add power_wait=5.',
+  },
+  'fencing-not-booted': {
+    what: '{node} has not rejoined within 15 minutes after {machine} was switched off and on.',
+    advice:
+      'Check that the outlet is on, and set the firmware to boot when the power returns. A host that misses a short interruption needs power_wait=5. Start {node}, and repeat the command.',
+  },
   'fencing-device-unusable': {
     what: '{address} cannot be used[ from {from}]: {detail}.',
     advice:
@@ -47,7 +75,7 @@ export const fencingCommandMessages = {
     advice: 'Give it the role Operator on a BMC, VM.PowerMgmt on Proxmox, or write access to libvirt.',
   },
   'fencing-needs-reset': {
-    what: 'Nothing shows that {machine} belongs to {node}, because they report no common UUID or MAC address.',
+    what: 'Nothing shows that {machine} belongs to {node}, because no common UUID or MAC address is known.',
     meaning: 'A device for the wrong machine would let resources run on both nodes.',
     advice: 'Check the address, and repeat the command with --reset. That resets each node while it is passive.',
   },

@@ -28,6 +28,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   volume: async () => (await import('./volume/host-steps.ts')).volumeSteps,
   volumeFence: async () => (await import('./volume/fence-peer.ts')).fenceSteps,
   fencing: async () => (await import('./fencing/host-steps.ts')).fencingSteps,
+  fenceAgent: async () => (await import('./fencing/agent/host-steps.ts')).agentSteps,
 };
 
 export async function performRelayedStep(

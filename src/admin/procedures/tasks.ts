@@ -27,5 +27,6 @@ export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>
   'remove web': async () => (await import('./web/tasks.ts')).removeWebTask,
   'add witness': async () => (await import('./add-witness/task.ts')).addWitnessTask(),
   'add fencing': async () => (await import('./fencing/add.ts')).addFencing,
+  'add fencing AGENT': async () => (await import('./fencing/agent/add.ts')).addAgentFencing,
   'remove fencing': async () => (await import('./fencing/remove.ts')).removeFencing,
 };

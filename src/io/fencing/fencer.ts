@@ -32,6 +32,7 @@ import { createFenceRun, type FenceEnvironment, type FenceRun, fenceMarker, inst
 import { findFenceProgram, notInstalled } from './find-device.ts';
 import { type Heuristic, withHeuristics } from './heuristic.ts';
 import { createStonithPlugin } from './stonith-plugin.ts';
+import { withStoredSecrets } from './stored-secrets.ts';
 
 export interface FencerSystem {
   readonly nowMs: () => number;
@@ -179,7 +180,8 @@ export function createFencer(system: FencerSystem): Fencer {
     if (file === undefined) return notInstalled;
     // `agent` is a `fence_*` program, and `plugin` a compiled plugin of cluster-glue. The rest are its `external/`
     // scripts.
-    if (device.kind === 'agent') return { device, adapter: createFenceAgent(device, file, isOneOfSeveral) };
+    if (device.kind === 'agent')
+      return { device, adapter: createFenceAgent(withStoredSecrets(device), file, isOneOfSeveral) };
     if (device.kind === 'plugin') return { device, adapter: createStonithPlugin(device, file, system.secretsDir) };
     // These scripts log by calling `ha_log.sh`, so a replacement for it is put in their PATH.
     installTools(system.toolsDir());

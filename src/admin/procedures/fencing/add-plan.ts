@@ -8,7 +8,18 @@ import { databasesIn } from '../postgresql/configured.ts';
 import { checkReady, readModel } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { type Both, onBoth, peerOf, type RunningPair } from '../runner/running-pair.ts';
-import { credentialsIdOf, deviceIdOf, type FencingSetup, folderOf, isEnabled, readSetup, valuesOf } from './devices.ts';
+import {
+  agentIdsOf,
+  checkFolder,
+  credentialsIdOf,
+  deviceIdOf,
+  type FencingSetup,
+  folderOf,
+  hasForeignLevels,
+  isEnabled,
+  readSetup,
+  valuesOf,
+} from './devices.ts';
 import { type Examined, fencingSteps, listOtherDevices } from './host-steps.ts';
 import { type Access, addressOf, type KindName } from './kinds/kind.ts';
 import { kinds, parametersOf } from './kinds/kinds.ts';
@@ -41,6 +52,7 @@ export interface FencingPlan {
   readonly otherDevices: readonly string[];
   readonly hasStrictDatabase: boolean;
   readonly hasWitness: boolean;
+  readonly hasSecondLevel?: boolean;
 }
 
 export const accessesOf = ({ targets }: FencingPlan): Record<string, Access> =>
@@ -128,14 +140,14 @@ export async function makePlan(request: FencingRequest, pair: RunningPair): Prom
   if (!cib.ok) return cib;
   if (!status.ok) return status;
   const { haDir } = pair.directories;
-  // The agents pass the paths of the credentials to a shell.
-  if (!/^\/[\w./-]+$/.test(haDir))
-    return failure('usage', { reason: `The fence agents cannot use files in ${haDir}.` });
+  const usable = checkFolder(haDir);
+  if (!usable.ok) return usable;
   const former = readSetup(cib.value, pair.nodes);
   if (!former.ok) return former;
   const ids = pair.nodes.map(deviceIdOf);
   const levels = cib.value.configuration.fencingTopology.flatMap(({ devices }) => devices.split(/\s*,\s*/));
-  if (levels.length > 0 && !ids.every((id) => levels.includes(id))) return failure('fencing-topology-in-use');
+  if (hasForeignLevels(cib.value, pair.nodes) && !ids.every((id) => levels.includes(id)))
+    return failure('fencing-topology-in-use');
   const targets = await findTargets(request, pair);
   if (!targets.ok) return targets;
   const others = await listOtherDevices(pair);
@@ -151,6 +163,7 @@ export async function makePlan(request: FencingRequest, pair: RunningPair): Prom
     otherDevices: [...new Set(others.value.flat())],
     hasStrictDatabase: databasesIn(cib.value).some(({ primitive }) => parseBoolean(valuesOf(primitive)['strict'])),
     hasWitness: status.value.witness !== undefined,
+    hasSecondLevel: cib.value.configuration.resources.some(({ id }) => pair.nodes.flatMap(agentIdsOf).includes(id)),
   };
   const recall = (target: Target): Target =>
     target.evidence === 'none' && wasProved(plan, target) ? { ...target, evidence: 'reset' } : target;

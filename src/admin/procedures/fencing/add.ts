@@ -1,7 +1,7 @@
 /** `pairbeat add fencing`: gives each node a fence device for its peer, and turns fencing on. */
 import { type Result, success } from '../../../core/base/result.ts';
 import { inOrder } from '../runner/run-procedure.ts';
-import { onBoth, type RunningPair } from '../runner/running-pair.ts';
+import { onBoth, peerOf, type RunningPair } from '../runner/running-pair.ts';
 import type { Notes, Summary, Task, TaskContext, TaskStep } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
 import {
@@ -42,7 +42,7 @@ function commit(plan: FencingPlan, pair: RunningPair, notes: Notes, isProvedNow:
   const devices = plan.targets.map((target) => {
     const values = { ...parametersFor(plan, target), pcmk_delay_max: `${delaySeconds(plan, notes)}s` };
     const proof = isProvedNow || wasProved(plan, target) ? proofOf(plan, target) : undefined;
-    return devicePrimitive(target.node, kinds[plan.kind].agent, values, proof);
+    return devicePrimitive(deviceIdOf(target.node), kinds[plan.kind].agent, values, proof);
   });
   const setup = { ...plan.former, devices, enabled: 'true', whenReady: plan.former.whenReady && 'false' };
   return pair.changeCib((cib) => withSetup(cib, pair.nodes, setup));
@@ -51,7 +51,13 @@ function commit(plan: FencingPlan, pair: RunningPair, notes: Notes, isProvedNow:
 function steps(plan: FencingPlan, context: TaskContext): TaskStep[] {
   const { pair } = context;
   const { kind, id, targets, resets, former } = plan;
-  const test = (how: ResetTest['how']) => (target: Target) => resetStep({ ...target, kind, how }, context);
+  const test = (how: ResetTest['how']) => (target: Target) => {
+    const { node, access, machine } = target;
+    const issuer = pair.on(peerOf(pair, node), fencingSteps);
+    const restart = (): Promise<Result<unknown>> => issuer.restart({ kind, access, machine });
+    const isOff = (): Promise<Result<boolean>> => issuer.isOff({ kind, access, machine, target: node });
+    return resetStep({ how, node, label: labelOf(target), restart, isOff }, context);
+  };
   const finish: TaskStep = {
     title: resets ? 'Record the result, and set the delay from the measured time' : 'Delete the former credentials',
     isIrreversible: true,
@@ -84,7 +90,7 @@ function steps(plan: FencingPlan, context: TaskContext): TaskStep[] {
   ];
 }
 
-function limitsOf({ kind, targets, hasWitness }: FencingPlan): string {
+function limitsOf({ kind, targets, hasWitness, hasSecondLevel }: FencingPlan): string {
   const loss = isHypervisor(kind)
     ? 'A hypervisor that has failed, or that the peer cannot reach, cannot confirm that its guest is off.'
     : 'A BMC that loses its power or its network together with its host cannot confirm that the host is off.';
@@ -93,9 +99,11 @@ function limitsOf({ kind, targets, hasWitness }: FencingPlan): string {
   const isShared = isHypervisor(kind) && host === otherHost;
   return [
     loss,
-    hasWitness
-      ? 'The witness covers that case if both nodes have a watchdog.'
-      : 'The peer then takes nothing over until you run "pairbeat confirm-off". To survive that, add a witness with watchdogs: "pairbeat witness add".',
+    hasSecondLevel
+      ? 'The second level is then used.'
+      : hasWitness
+        ? 'The witness covers that case if both nodes have a watchdog.'
+        : 'The peer then takes nothing over until you run "pairbeat confirm-off". To survive that, add a witness with watchdogs: "pairbeat witness add".',
     ...(isShared ? ['Both nodes run on one hypervisor, so its failure ends both.'] : []),
     ...(kind === 'proxmox' && !isShared && address === otherAddress
       ? [`Both devices fail while ${address} is down. With NODE=ADDRESS, each can use another host.`]

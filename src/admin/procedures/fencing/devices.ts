@@ -1,8 +1,8 @@
-/** The two fence devices in the CIB, and the properties that turn fencing on. */
+/** The fence devices of `pairbeat add fencing` in the CIB, their levels, and the properties that turn fencing on. */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { findById, removeById } from '../../../core/cib/edit.ts';
 import { completeIds } from '../../../core/cib/ids.ts';
-import type { Cib, Constraint, Primitive } from '../../../core/cib/model.ts';
+import type { Cib, Constraint, FencingLevel, Primitive } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import { emptyAttributeSets, toNvSets } from '../../../core/migration/attribute-sets.ts';
 import { fencingWhenReady } from '../../../protocol/fencing-when-ready.ts';
@@ -22,6 +22,32 @@ export interface FencingSetup {
 
 export const deviceIdOf = (node: string): string => `fence-${node}`;
 
+/** The devices of a stock agent, one for each power supply. They are tried after all others. */
+export const agentIdsOf = (node: string): string[] => [`fence-${node}-power`, `fence-${node}-power2`];
+const presetIdsOf = (node: string): string[] => [deviceIdOf(node)];
+export const ownIdsOf = (node: string): string[] => [deviceIdOf(node), ...agentIdsOf(node)];
+const levelIdsOf = (node: string): string[] => [`fence-${node}-level1`, `fence-${node}-level2`];
+
+export const hasForeignLevels = ({ configuration }: Cib, nodes: readonly string[]): boolean =>
+  configuration.fencingTopology.some(({ id = '' }) => !nodes.flatMap(levelIdsOf).includes(id));
+
+/** Only a level keeps two outlets off at the same time. Without one, the order of the devices is enough. */
+function levelsFor(nodes: readonly string[], present: readonly string[]): FencingLevel[] {
+  if (!nodes.some((node) => agentIdsOf(node).every((id) => present.includes(id)))) return [];
+  return nodes.flatMap((target) =>
+    [presetIdsOf(target), agentIdsOf(target)]
+      .map((ids) => ids.filter((id) => present.includes(id)).join(','))
+      .filter((devices) => devices !== '')
+      .map((devices, at) => ({ id: levelIdsOf(target)[at]!, index: String(at + 1), target, devices })),
+  );
+}
+
+/** The agents pass the paths of the credentials to a shell. */
+export const checkFolder = (haDir: string): Result<void> =>
+  /^\/[\w./-]+$/.test(haDir)
+    ? success(undefined)
+    : failure('usage', { reason: `The fence agents cannot use files in ${haDir}.` });
+
 /** Each run stores its credentials under a new ID, so that the former devices work until it has succeeded. */
 export const folderOf = (haDir: string, id: string, node: string): string => `${haDir}/fencing/${id}/${node}`;
 
@@ -36,14 +62,14 @@ export const credentialsIdOf = ({ devices }: FencingSetup): string | undefined =
 export const isEnabled = ({ enabled }: FencingSetup): boolean => parseBoolean(enabled) !== false;
 
 export const devicePrimitive = (
-  node: string,
+  id: string,
   type: string,
   values: Record<string, string>,
   description: string | undefined,
 ): Primitive => ({
   ...emptyAttributeSets,
   kind: 'primitive',
-  id: deviceIdOf(node),
+  id,
   class: 'stonith',
   type,
   ...(description !== undefined && { description }),
@@ -51,9 +77,9 @@ export const devicePrimitive = (
   operations: [operation('monitor', '10min', '60s')],
 });
 
-export function readSetup(cib: Cib, nodes: readonly string[]): Result<FencingSetup> {
+export function readSetup(cib: Cib, nodes: readonly string[], idsOf = presetIdsOf): Result<FencingSetup> {
   const { resources, constraints, properties } = cib.configuration;
-  const ids = nodes.map(deviceIdOf);
+  const ids = nodes.flatMap(idsOf);
   const devices = resources.filter(
     (one): one is Primitive => one.kind === 'primitive' && one.class === 'stonith' && ids.includes(one.id),
   );
@@ -67,8 +93,8 @@ export function readSetup(cib: Cib, nodes: readonly string[]): Result<FencingSet
   });
 }
 
-export function withSetup(cib: Cib, nodes: readonly string[], setup: FencingSetup): Result<Cib> {
-  const present = readSetup(cib, nodes);
+export function withSetup(cib: Cib, nodes: readonly string[], setup: FencingSetup, idsOf = presetIdsOf): Result<Cib> {
+  const present = readSetup(cib, nodes, idsOf);
   if (!present.ok) return present;
   const { configuration } = cib;
   const rest = [...present.value.devices, ...present.value.constraints]
@@ -78,10 +104,19 @@ export function withSetup(cib: Cib, nodes: readonly string[], setup: FencingSetu
   const kept = configuration.resources.flatMap(
     (old) => setup.devices.find(({ id }) => id === old.id) ?? rest.resources.filter(({ id }) => id === old.id),
   );
-  const resources = [...kept, ...setup.devices.filter((device) => !kept.includes(device))];
+  const rank = ({ id }: { readonly id: string }): number => nodes.flatMap(agentIdsOf).indexOf(id);
+  const resources = [...kept, ...setup.devices.filter((device) => !kept.includes(device))].sort(
+    (left, right) => rank(left) - rank(right),
+  );
+  const fencingTopology = hasForeignLevels(cib, nodes)
+    ? rest.fencingTopology
+    : levelsFor(
+        nodes,
+        resources.map(({ id }) => id),
+      );
   const changed = {
     ...cib,
-    configuration: { ...rest, resources, constraints: [...rest.constraints, ...setup.constraints] },
+    configuration: { ...rest, resources, fencingTopology, constraints: [...rest.constraints, ...setup.constraints] },
   };
   const { option, set, name, firstDevice } = fencingWhenReady;
   const ofInit = { scope: 'crm_config', set } as const;

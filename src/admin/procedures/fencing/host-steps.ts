@@ -12,7 +12,7 @@ import { findFenceProgram } from '../../../io/fencing/find-device.ts';
 import { bootId } from '../../../io/system/boot-id.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { onBoth, type RunningPair } from '../runner/running-pair.ts';
-import { credentialsIdsIn, deviceIdOf, folderOf } from './devices.ts';
+import { credentialsIdsIn, deviceIdOf, folderOf, ownIdsOf } from './devices.ts';
 import { type Access, type KindName, type Login, type Machine, unusable } from './kinds/kind.ts';
 import { kinds, parametersOf, secretFiles } from './kinds/kinds.ts';
 import { type Candidate, type Identity, labelOf, type Match, matchMachine, type Search } from './match.ts';
@@ -30,14 +30,14 @@ export interface ResetFacts {
 }
 
 export interface FencingSteps {
-  readonly survey: NodeStep<OfKind, Identity & { readonly machineId: string; readonly startsAtBoot: boolean }>;
+  readonly survey: NodeStep<Partial<OfKind>, Identity & { readonly machineId: string; readonly startsAtBoot: boolean }>;
   readonly listDevices: NodeStep<object, readonly string[]>;
   readonly isOff: NodeStep<OfKind & Candidate & { readonly target: string }, boolean>;
   readonly examine: NodeStep<OfKind & Search & { readonly accesses: readonly Access[] }, Examined>;
   readonly holds: NodeStep<Credentials, boolean>;
   readonly store: NodeStep<Credentials>;
   readonly discard: NodeStep<{ readonly keep: readonly string[] }>;
-  readonly checkDevice: NodeStep<{ readonly target: string }>;
+  readonly checkDevice: NodeStep<{ readonly target: string; readonly name?: string }>;
   /** Also writes the caches to the disks, because a reset may follow. */
   readonly readResets: NodeStep<{ readonly target: string }, ResetFacts>;
   readonly restart: NodeStep<OfKind & Candidate>;
@@ -46,7 +46,9 @@ export interface FencingSteps {
 const timeoutMs = 60_000;
 const trialName = 'fencing.trial';
 
-function textOf(path: string): string {
+export const restartMarkerIn = (runDir: string): string => join(runDir, 'fencing-restart');
+
+export function textOf(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch {
@@ -114,13 +116,13 @@ async function queryAgent(
 
 function stepsOn(context: NodeContext): FencingSteps {
   const { node, haDir, runDir } = context;
-  const restartMarker = join(runDir, 'fencing-restart');
+  const restartMarker = restartMarkerIn(runDir);
   const located = <Value>(result: Result<Value>): Result<Value> =>
     result.ok ? result : failure(result.problem.code, { from: node, ...result.problem.fields });
   return {
     async survey({ kind }) {
-      const { agent } = kinds[kind];
-      if (findFenceProgram(agent, haDir) === undefined)
+      const agent = kind && kinds[kind].agent;
+      if (agent !== undefined && findFenceProgram(agent, haDir) === undefined)
         return failure('fencing-agent-missing', { node, agent, package: agent.replace('fence_', 'fence-agents-') });
       const macs = readdirSync('/sys/class/net').map((name) => textOf(`/sys/class/net/${name}/address`).trim());
       const unit = await execa('systemctl', ['is-enabled', 'heartbeat.service'], { reject: false, timeout: timeoutMs });
@@ -175,12 +177,12 @@ function stepsOn(context: NodeContext): FencingSteps {
         removeDurably(path, { recursive: true });
       return success(undefined);
     },
-    async checkDevice({ target }) {
+    async checkDevice({ target, name: id = deviceIdOf(target) }) {
       const report = await ask(runDir, 'probeFence', {}, { timeoutMs: 3 * timeoutMs });
-      const device = report.ok ? report.value.devices.find(({ name }) => name === deviceIdOf(target)) : undefined;
+      const device = report.ok ? report.value.devices.find(({ name }) => name === id) : undefined;
       if (device?.ok) return success(undefined);
       const detail = device?.detail ?? 'a constraint, its target role or the fencing topology keeps it from being used';
-      return failure('fencing-device-unusable', { from: node, address: deviceIdOf(target), detail });
+      return failure('fencing-device-unusable', { from: node, address: id, detail });
     },
     async readResets({ target }) {
       await execa('sync', { reject: false, timeout: timeoutMs });
@@ -213,6 +215,8 @@ export async function discardUnused(pair: RunningPair): Promise<Result<unknown>>
 /** Returns the devices that each node has apart from those of `pairbeat add fencing`. */
 export async function listOtherDevices(pair: RunningPair): Promise<Result<readonly string[][]>> {
   const listed = await onBoth(pair, fencingSteps, (on) => on.listDevices({}));
-  const own = pair.nodes.map(deviceIdOf);
-  return listed.ok ? success(listed.value.map((names) => names.filter((name) => !own.includes(name)))) : listed;
+  const own = pair.nodes.flatMap(ownIdsOf);
+  return listed.ok
+    ? success(listed.value.map((names) => names.filter((name) => !name.split('+').every((id) => own.includes(id)))))
+    : listed;
 }

@@ -1,4 +1,4 @@
-/** `pairbeat remove fencing`: removes the devices `fence-NODE`, and turns fencing off if nothing else protects the pair. */
+/** `pairbeat remove fencing`: removes the devices of `pairbeat add fencing`, and turns fencing off if nothing else protects the pair. */
 import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import { failure, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
@@ -7,7 +7,15 @@ import { volumesIn } from '../../../core/volume/configured.ts';
 import { primitivesWithin } from '../../resources.ts';
 import { valueIn } from '../postgresql/configured.ts';
 import type { Task } from '../runner/task.ts';
-import { credentialsIdOf, type FencingSetup, isEnabled, readSetup, withSetup } from './devices.ts';
+import {
+  credentialsIdOf,
+  type FencingSetup,
+  hasForeignLevels,
+  isEnabled,
+  ownIdsOf,
+  readSetup,
+  withSetup,
+} from './devices.ts';
 import { discardUnused, listOtherDevices } from './host-steps.ts';
 import { reportProtection } from './protection.ts';
 
@@ -34,7 +42,7 @@ export const removeFencing: Task<object, RemovalPlan> = {
     const [cib, status] = await Promise.all([pair.readCib(), pair.status()]);
     if (!cib.ok) return cib;
     if (!status.ok) return status;
-    const read = readSetup(cib.value, pair.nodes);
+    const read = readSetup(cib.value, pair.nodes, ownIdsOf);
     if (!read.ok) return read;
     const former = read.value;
     const listed = await listOtherDevices(pair);
@@ -47,7 +55,7 @@ export const removeFencing: Task<object, RemovalPlan> = {
         unchanged: { lines: ['The pair has no device from "pairbeat add fencing".', ...rest], data: { removed: [] } },
       });
     }
-    if (cib.value.configuration.fencingTopology.length > 0) return failure('fencing-topology-in-use');
+    if (hasForeignLevels(cib.value, pair.nodes)) return failure('fencing-topology-in-use');
     const hasWitness = status.value.witness?.hasWatchdogs === true;
     const remaining = [...others, ...(hasWitness ? ['the witness'] : [])].join(', ') || undefined;
     const staysProtected = hasWitness || listed.value.every(({ length }) => length > 0);
@@ -62,7 +70,8 @@ export const removeFencing: Task<object, RemovalPlan> = {
       remaining === undefined
         ? 'Fencing is turned off. Without another protection, a network failure can then make resources run on both nodes.'
         : `The pair then relies on ${remaining}.`,
-      ...(credentialsIdOf(former) === undefined
+      ...(credentialsIdOf(former) === undefined &&
+      former.devices.some(({ description }) => !description?.startsWith('Proved'))
         ? ['These devices were configured by hand. Their parameters and constraints are deleted too.']
         : []),
       'The services keep running.',
@@ -76,8 +85,8 @@ export const removeFencing: Task<object, RemovalPlan> = {
     return [
       {
         title: `Remove ${namesOf(former).join(' and ')}`,
-        perform: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, setup)),
-        undo: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, former)),
+        perform: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, setup, ownIdsOf)),
+        undo: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, former, ownIdsOf)),
       },
       {
         title: 'Delete the credentials on both nodes',

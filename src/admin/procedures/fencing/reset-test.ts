@@ -9,17 +9,17 @@ import { inOrder } from '../runner/run-procedure.ts';
 import type { Notes, TaskContext, TaskStep } from '../runner/task.ts';
 import { checkOnline, waitFor } from '../runner/wait.ts';
 import { fencingSteps, type ResetFacts } from './host-steps.ts';
-import type { KindName } from './kinds/kind.ts';
-import { type Candidate, labelOf } from './match.ts';
 
 /**
  * `fence` has the daemon power the node off and on. That would leave the wrong machine off if it were the issuer's
  * own, so `restart` first tests an unidentified machine, with a single request.
  */
-export interface ResetTest extends Candidate {
+export interface ResetTest {
   readonly how: 'restart' | 'fence';
-  readonly kind: KindName;
   readonly node: string;
+  readonly label: string;
+  restart(notes: Notes): Promise<Result<unknown>>;
+  isOff?(): Promise<Result<boolean>>;
 }
 
 interface Facts {
@@ -41,11 +41,11 @@ const attemptsMax = 3;
 
 export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
   const { pair, interrupted, progress } = context;
-  const { how, node, kind, access, machine } = test;
+  const { how, node } = test;
   const [here, there] = pair.nodes;
   const issuer = node === here ? there : here;
   const note = `${how} ${node}`;
-  const fields = { node, peer: issuer, machine: labelOf(test) };
+  const fields = { node, peer: issuer, machine: test.label };
   const order = (action: 'reset' | 'on'): ReturnType<typeof ask<'fence'>> =>
     ask(pair.directories.runDir, 'fence', { node, action }, { timeoutMs: 300_000 });
 
@@ -65,8 +65,8 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
     return waitFor(context, bootWaitMs, async () => {
       const facts = await readFacts();
       if (facts.ok || how !== 'fence' || node === here || performance.now() < dueMs) return facts;
-      const isOff = await pair.on(here, fencingSteps).isOff({ kind, access, machine, target: node });
-      if (isOff.ok && isOff.value) onFoundOff();
+      const isOff = await test.isOff?.();
+      if (isOff?.ok && isOff.value) onFoundOff();
       await order('on');
       dueMs = performance.now() + powerOnIntervalMs;
       return facts;
@@ -99,9 +99,7 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
     );
     await context.work?.expectAbsence(node, true);
     const beganMs = performance.now();
-    const sent = await (how === 'fence'
-      ? order('reset')
-      : pair.on(issuer, fencingSteps).restart({ kind, access, machine }));
+    const sent = await (how === 'fence' ? order('reset') : test.restart(notes));
     if (sent.ok && how === 'fence') notes.set(fencingMsNote, String(Math.round(performance.now() - beganMs)));
     if (sent.ok) {
       await waitFor(context, resetWaitMs, async () => {

@@ -2,6 +2,7 @@
 import { isIPv6 } from 'node:net';
 import { addFencing } from '../../../admin/procedures/fencing/add.ts';
 import type { FencingRequest } from '../../../admin/procedures/fencing/add-plan.ts';
+import { addAgentFencing } from '../../../admin/procedures/fencing/agent/add.ts';
 import {
   type Access,
   addressOf,
@@ -10,11 +11,12 @@ import {
   kindNames,
 } from '../../../admin/procedures/fencing/kinds/kind.ts';
 import { removeFencing } from '../../../admin/procedures/fencing/remove.ts';
+import { unquoted } from '../../../admin/procedures/settings/pasted.ts';
 import { inputBytesMax, readBounded, reasonOf } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { Terminal } from '../../common/terminal.ts';
-import { isConfirmed } from '../confirmation.ts';
+import { mayReset, readAgentRequest } from './fence-agent-request.ts';
 import { readPassword } from './password.ts';
 import { performTask } from './perform-task.ts';
 import type { TaskCall, TaskFlags } from './task-command.ts';
@@ -22,6 +24,7 @@ import type { TaskCall, TaskFlags } from './task-command.ts';
 export interface FencingFlags {
   readonly user?: string;
   readonly passwordFile?: readonly string[];
+  readonly secret?: readonly string[];
   readonly sshKey?: string;
   readonly guest?: readonly string[];
   readonly insecure?: boolean;
@@ -33,6 +36,8 @@ type Device = Pick<Access, 'host' | 'port'> & { readonly node: string | undefine
 const defaultUsers: Partial<Record<KindName, string>> = { libvirt: 'root', proxmox: 'root@pam' };
 const devicesMax = 8;
 const usage = (reason: string): Result<never> => failure('usage', { reason });
+
+const kindOf = (type: string): KindName | undefined => kindNames.find((name) => name === unquoted(type).toLowerCase());
 
 /** Also accepts the address as a browser shows it. */
 function parseDevice(word: string): Device | undefined {
@@ -46,9 +51,10 @@ function parseDevice(word: string): Device | undefined {
 
 function optionError(
   kind: KindName,
-  { sshKey, guest, insecure, passwordFile }: FencingFlags,
+  { sshKey, guest, insecure, passwordFile, secret }: FencingFlags,
   user: string,
 ): string | undefined {
+  if (secret !== undefined) return '--secret applies only to a fence agent. Use --password-file.';
   if (sshKey !== undefined && kind !== 'libvirt') return '--ssh-key applies only to libvirt.';
   if (sshKey !== undefined && passwordFile !== undefined) return 'Give either --ssh-key or --password-file.';
   if (guest !== undefined && !isHypervisor(kind)) return '--guest applies only to libvirt and proxmox.';
@@ -91,9 +97,8 @@ export async function readRequest(
   nodes: readonly string[],
   terminal: Terminal,
 ): Promise<Result<FencingRequest>> {
-  const kind = kindNames.find((name) => name === type.toLowerCase());
-  if (kind === undefined)
-    return usage(`The type must be one of ${kindNames.join(', ')}. docs/configure/fencing.md describes other devices.`);
+  const kind = kindOf(type);
+  if (kind === undefined) return usage(`The type must be one of ${kindNames.join(', ')}.`);
   const user = flags.user?.trim() ?? defaultUsers[kind] ?? '';
   const error = optionError(kind, flags, user);
   if (error !== undefined) return usage(error);
@@ -134,9 +139,7 @@ export async function readRequest(
     secrets.set(source, secret.value);
     accesses.set(device, { ...address, user, secret: secret.value, isInsecure: flags.insecure === true });
   }
-  const question = 'Prove the devices by resetting each node while it is passive, this host too?';
-  const resets =
-    flags.reset ?? (!flags.yes && !flags.json && !flags.dryRun && (await isConfirmed(question, terminal.interrupted)));
+  const resets = await mayReset(flags, terminal);
   const searchOf = (node: string): FencingRequest['searches'][string] => ({
     accesses: devicesOf(node).flatMap((device) => accesses.get(device) ?? []),
     guest: guests.findLast((named) => named.node === node)?.guest,
@@ -145,9 +148,13 @@ export async function readRequest(
 }
 
 export const runAddFencing = (call: TaskCall<FencingFlags>): Promise<number> =>
-  performTask(call, addFencing, ({ pair }) =>
-    readRequest(call.operands, call.flags, pair.nodes, call.invocation.terminal),
-  );
+  kindOf(call.operands[0] ?? '') === undefined
+    ? performTask(call, addAgentFencing, ({ pair }) =>
+        readAgentRequest(call.operands, call.flags, pair.nodes, call.invocation.terminal),
+      )
+    : performTask(call, addFencing, ({ pair }) =>
+        readRequest(call.operands, call.flags, pair.nodes, call.invocation.terminal),
+      );
 
 export const runRemoveFencing = (call: TaskCall): Promise<number> =>
   performTask(call, removeFencing, () => success({}));
