@@ -89,12 +89,14 @@ const valuedIn = (optionTable: OptionTable): NonNullable<CompletedCommand['value
 /** The kind of name to offer after a subcommand of `pairbeat`, by the name of its argument. */
 const argumentNames: Readonly<Record<string, NameKind>> = { group: 'groups', resource: 'resources', node: 'nodes' };
 
+const choicesOf = (command: Command): string[] => command.registeredArguments.flatMap((one) => one.argChoices ?? []);
+
 function pairbeatCompletion(program: Command, actionsOf: ActionWords): CompletedCommand {
   const names = program.commands.map((command) => ({ word: command.name(), meaning: command.description() }));
   const subcommands = program.commands.map((command, index) => ({
     ...names[index]!,
     words: [
-      ...actionsOf(command).map((word) => ({ word })),
+      ...[...new Set([...actionsOf(command), ...choicesOf(command)])].map((word) => ({ word })),
       ...command.options.flatMap(({ long, description }) => (long ? [{ word: long, meaning: description }] : [])),
       { word: '--help' },
     ],

@@ -33,7 +33,7 @@ export function chooseDevice(option: string | undefined, status: StatusReport): 
 }
 
 const devicesLine =
-  'The fence devices stay in use. One that answers shortens the takeover, and one that does not can add fence_wait.';
+  'The fence devices stay in use. One that answers shortens that time. For a virtual machine, one that hangs adds up to fence_wait.';
 
 function hostLine({ node, found }: WitnessPlan['hosts'][number]): string[] {
   if (found === undefined) return [];
@@ -72,5 +72,7 @@ export function describePlan({ witness, former, watchdog, hosts, deadtimeMs, ...
   return { lines, data: { witness, watchdog, drivers, failoverMs } };
 }
 
-export const failoverLine = (ms: number): string =>
-  `With the witness, a takeover begins at most ${Math.ceil(ms / 100) / 10} s after a node fails.`;
+export function failoverLine(ms: number, fenceWaitMs?: number): string {
+  const later = fenceWaitMs ? `, or up to ${fenceWaitMs / 1000} s later while a fence device is still working` : '';
+  return `With the witness, a takeover begins at most ${Math.ceil(ms / 100) / 10} s after a node fails${later}.`;
+}

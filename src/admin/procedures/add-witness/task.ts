@@ -196,16 +196,13 @@ export const addWitnessTask = (given: Given = {}): Task<WitnessRequest, WitnessP
   async report({ watchdog }, context) {
     const { lines, data } = await reportProtection(context, 'PROTECTED');
     const status = await context.pair.status();
-    const times =
-      status.ok && isWitnessInEffect(status.value)
-        ? status.value.witness!.nodes.map((node) => node.failoverMs ?? 0)
-        : [];
-    const failoverMs = times.length > 0 ? Math.max(...times) : undefined;
+    const witness = status.ok && isWitnessInEffect(status.value) ? status.value.witness : undefined;
+    const failoverMs = witness && Math.max(...witness.nodes.map((node) => node.failoverMs ?? 0));
     const findings = await findingsOf(context.pair.directories.haDir);
     return {
       lines: [
         ...lines,
-        ...(failoverMs ? [failoverLine(failoverMs)] : []),
+        ...(failoverMs ? [failoverLine(failoverMs, witness?.fenceWaitMs)] : []),
         ...findings.map((text) => `Warning: ${text}.`),
         ...(watchdog === undefined
           ? []

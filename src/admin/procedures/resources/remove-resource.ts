@@ -22,6 +22,7 @@ async function findRemoved(
   const { cib, cluster } = situation;
   const found = findNamed(situation, volumeNamed(cib, name)?.id ?? name);
   if (found !== undefined || readAddress(name) !== undefined) return success(found);
+  if (name === 'witness') return failure('usage', { reason: 'To remove the witness, run "pairbeat witness remove".' });
   const unknown = failure('resource-unknown', { kind: 'resource', name, names: namesIn(cluster) });
   const host = pair.on(pair.nodes[0], hostSteps);
   // A database that is still in the cluster has another ID, and must not be reported as removed.

@@ -1,0 +1,34 @@
+import { expect, it, vi } from 'vitest';
+import { runTask } from '../../../../../src/admin/procedures/runner/run-task.ts';
+import { runPairbeat } from '../../../../../src/cli/pairbeat/pairbeat.ts';
+import type { PairbeatServices } from '../../../../../src/cli/pairbeat/session.ts';
+import { failure } from '../../../../../src/core/base/result.ts';
+import { run } from '../../run-command.ts';
+
+vi.mock('../../../../../src/admin/procedures/runner/run-task.ts', () => ({ runTask: vi.fn() }));
+vi.mock('../../../../../src/admin/procedures/add-witness/task.ts', () => ({ addWitnessTask: vi.fn() }));
+vi.mock('../../../../../src/cli/pairbeat/tasks/perform-task.ts', async (original) => ({
+  ...(await original<object>()),
+  withTaskParts: (_: unknown, use: (parts: object) => unknown) => use({ pair: { nodes: ['node1', 'node2'] } }),
+}));
+
+const typed = (line: string) =>
+  run((terminal) => runPairbeat(line.split(' '), terminal, { version: '7' } as PairbeatServices), { columns: 200 });
+
+it.each([
+  ['etcd https://a --ssh root@a', '--ssh applies only to qnetd'],
+  ['qnetd a --user pairbeat', '--password-file only to etcd'],
+  ['qnetd a --watchdog on', '"auto", "none" or a path'],
+  ['zookeeper a', 'qnetd, etcd'],
+])('refuses "%s"', async (words, reason) => {
+  expect(await typed(`add witness ${words}`)).toMatchObject({ code: 64, error: expect.stringContaining(reason) });
+});
+
+it('names the release of a peer that refuses steps in haresources mode', async () => {
+  vi.mocked(runTask).mockResolvedValue(failure('procedure-needs-crm'));
+  expect((await typed('add witness qnetd a')).error).toContain('Upgrade Pairbeat on node2');
+});
+
+it('is completed after "add"', async () => {
+  expect((await typed('completion bash')).out).toMatch(/ add\) words="[^"]* witness [^"]*--watchdog/);
+});
