@@ -21,6 +21,8 @@ export class StripMock {
   readonly outlets = new Map<string, Outlet>();
   /** Such as `1/01 off`. */
   readonly switched: string[] = [];
+  /** A silent device leaves every request unanswered. */
+  isSilent = false;
 
   /** Replaces all cords. A load runs while any of its outlets is on. */
   wire(loads: Readonly<Record<string, Load>>): void {
@@ -32,6 +34,7 @@ export class StripMock {
     const numbers = ['01', '02', '03', '04', '05', '06', '07', '08'];
     for (const number of numbers) this.outlets.set(`${strip}/${number}`, { isOn: true });
     const server = createServer(async ({ url = '', headers }, response) => {
+      if (this.isSilent) return;
       const login = Buffer.from(headers.authorization?.replace('Basic ', '') ?? '', 'base64').toString();
       if (login !== `admin:${devicePassword}`) return void response.writeHead(401).end();
       if (!url.startsWith('/hidden.htm')) return void response.writeHead(404).end();

@@ -1,9 +1,11 @@
 /** `npm test -- task-fencing-agent [STORY...]`: `pairbeat add fencing AGENT` with the stock `fence_eps`, against a mock. `TASK_TRANSCRIPT=1` prints the output. */
 import assert from 'node:assert/strict';
 import { devicePassword } from '../../support/fence-devices/mocks.ts';
-import type { StripMock } from '../../support/fence-devices/strip-mock.ts';
+import { StripMock } from '../../support/fence-devices/strip-mock.ts';
 import { exitCode } from '../../support/results.ts';
+import { plugCord, pullCord } from '../hosts/cord.ts';
 import { enterHosts } from '../hosts/enter.ts';
+import { clientAddress } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
 import { pairbeat, statusOn, until } from '../units/pair.ts';
@@ -60,6 +62,7 @@ function storiesOn(site: Site, strip: StripMock): Record<string, Story> {
     assert.match(await statusOn(node1), /UNPROTECTED/);
   }
 
+  const firstLevel = new StripMock();
   const twoStrips = [`ip=${stripAddresses.join(',')}`, 'node1:plug=01', 'node2:plug=02'];
   return {
     refusals: {
@@ -82,10 +85,13 @@ function storiesOn(site: Site, strip: StripMock): Record<string, Story> {
       'the peer restores the power of the host that runs the command, which then names the right command': () =>
         refuses(
           stripCommand([ip, 'node1:plug=02', 'node2:plug=01']),
-          /outlets are swapped.* run "pairbeat add fencing fence_eps \S+ node2:plug=02 node1:plug=01 username=admin/,
+          /outlets are swapped.* run "pairbeat add fencing fence_eps \S+ node2:plug=02 node1:plug=01 username=admin --secret-param password@\/root\/strip-password --reset/,
           ['1/01 off', '1/01 on'],
         ),
-      'the status points to the failure': async () => assert.match(await statusOn(node1), /pairbeat-resume/),
+      'the status points to the failure': async () => {
+        await until('the status has the finding', async () => /pairbeat-resume/.test(await statusOn(node1)));
+        await pairbeat(node1, 'resume');
+      },
     },
     strip: {
       'each node is reset once': async () => {
@@ -106,6 +112,42 @@ function storiesOn(site: Site, strip: StripMock): Record<string, Story> {
       },
       'a hung node is fenced, and the service moves': failsOver,
       'the devices are removed': removes,
+    },
+    'second-level': {
+      'the pair has a first level': async () => {
+        await firstLevel.serve(1, clientAddress, 8083);
+        firstLevel.wire({ '1/01': node1, '1/02': node2 });
+        node1.write('/usr/local/bin/password', '#!/bin/sh\ncat /root/strip-password\n', 0o700);
+        node2.write('/usr/local/bin/password', node1.read('/usr/local/bin/password'), 0o700);
+        const login = `ip=${clientAddress}:8083 username=admin password_script=/usr/local/bin/password`;
+        const lines = site.hosts.map(
+          ({ name, number }) =>
+            `primitive fence-${name} stonith:fence_eps params ${login} plug=0${number} pcmk_host_list=${name} pcmk_delay_max=5s\n`,
+        );
+        await node1.must(['crm', 'configure'], { input: `${lines.join('')}property stonith-enabled=true\ncommit\n` });
+        await isProtected(node1);
+      },
+      'the test resets each node through the new device': async () => {
+        await site.syncSetUp();
+        assert.match(await type(stripCommand()), /as the first level: fence-node1, fence-node2.* PROTECTED: /);
+        assert.deepEqual(strip.switched, ['1/02 off', '1/02 on', '1/01 off', '1/01 on']);
+      },
+      'a first level that is dead with its host is passed over': async () => {
+        const active = activeHost(site);
+        firstLevel.isSilent = true;
+        await pullCord(active);
+        await until('the peer has the address', () => site.peerOf(active).hasAddress(serviceAddress));
+        if (process.env['TASK_TRANSCRIPT'] === '1') console.log(await pairbeat(site.peerOf(active), 'timeline'));
+        const { fencing } = JSON.parse((await site.peerOf(active).run(['pairbeat', 'status', '--json'])).stdout);
+        firstLevel.isSilent = false;
+        await plugCord(active);
+        await isOnline();
+        assert.deepEqual(
+          fencing.history.map(({ device }: { device: string }) => device),
+          [`fence-${active.name}-power`],
+        );
+      },
+      'both levels are removed': removes,
     },
     'two-supplies': {
       'a host that stays up on its second supply fails the test': async () => {

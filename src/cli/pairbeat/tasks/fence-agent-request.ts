@@ -42,13 +42,13 @@ function parseWord(word: string): Word {
 function errorIn(words: readonly Word[], secrets: readonly Word[], nodes: readonly string[]): string | undefined {
   if (words.some(({ name, value }) => !value || nodes.includes(name.toLowerCase())))
     return `The type must be ${kindNames.join(', ')} or a fence agent. Write an agent's parameters as NAME=VALUE, or as ${nodes[0]}:NAME=VALUE for one node.`;
-  if (secrets.some(({ name }) => name === '')) return 'Write --secret NAME, or --secret NAME=FILE.';
+  if (secrets.some(({ name }) => name === '')) return 'Write --secret-param NAME, or --secret-param NAME@FILE.';
   const all = [...words, ...secrets];
   if (all.some(({ node }) => node !== undefined && !nodes.includes(node)))
     return `The name before a ":" must be ${nodes.join(' or ')}.`;
   const shown = words.find(({ name, value = '' }) => isSecret(name) || maskEmbeddedSecrets(value) !== value);
   if (shown !== undefined)
-    return `Other users can see a command line, so give ${shown.name} with --secret ${shown.name}, or with --secret ${shown.name}=FILE.`;
+    return `Other users can see a command line, so give ${shown.name} with --secret-param ${shown.name}, or with --secret-param ${shown.name}@FILE.`;
   const twice = all.find((word) => all.some((one) => one !== word && one.node === word.node && one.name === word.name));
   return twice && `${twice.name} is given twice. For two power supplies, write a list such as ${nodes[0]}:plug=1,2.`;
 }
@@ -74,8 +74,10 @@ export async function readAgentRequest(
   const options = [...(flags.user ? [`username=${flags.user}`] : []), ...(flags.insecure ? ['ssl_insecure=1'] : [])];
   const words = [...operands, ...options].map(parseWord);
   const files = flags.passwordFile ?? [];
-  if (files.length > 1) return usage('Give the password of each node with --secret NODE:password=FILE.');
-  const secrets = [...files.map((file) => `password=${file}`), ...(flags.secret ?? [])].map(parseWord);
+  if (files.length > 1) return usage('Give the password of each node with --secret-param NODE:password@FILE.');
+  const secrets = [...files.map((file) => `password=${file}`), ...(flags.secretParam ?? [])].map((word) =>
+    parseWord(word.replace(/^([^=@]*)@/, '$1=')),
+  );
   const has = (names: RegExp): boolean => [...words, ...secrets].some(({ name }) => names.test(name.toLowerCase()));
   if (has(/^(username|login)$/) && !has(/^(passw|identity)/)) secrets.push(parseWord('password'));
   const error = errorIn(words, secrets, nodes);
@@ -99,7 +101,11 @@ export async function readAgentRequest(
     const word = `${node ? `${nodes.find((other) => other !== node)}:` : ''}${name}${value ? `=${value}` : ''}`;
     return /^[\w.,:=@/-]+$/.test(word) ? word : shellQuote(word);
   };
-  const rest = [...words.map(swapped), ...secrets.map((secret) => `--secret ${swapped(secret)}`)];
+  // Messages mask whatever follows `password=`.
+  const rest = [
+    ...words.map(swapped),
+    ...secrets.map((secret) => `--secret-param ${swapped(secret).replace('=', '@')}`),
+  ];
   return success({
     agent,
     values: byNode(words),

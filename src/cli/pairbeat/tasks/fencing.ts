@@ -10,7 +10,7 @@ export const addFencing: TaskCommand<FencingFlags> = {
     'add fencing redfish node1=bmc1 node2=bmc2 --user admin --insecure --reset',
     'add fencing libvirt kvm1 kvm2 --ssh-key /root/.ssh/fencing',
     'add fencing proxmox pve1 --user fence@pve --guest node1=101 --guest node2=102',
-    'add fencing apc_snmp ip=pdu1 node1:plug=3 node2:plug=4 --secret community --reset',
+    'add fencing apc_snmp ip=pdu1 node1:plug=3 node2:plug=4 --secret-param community --reset',
   ],
   declare: (command) =>
     command
@@ -26,7 +26,7 @@ export const addFencing: TaskCommand<FencingFlags> = {
         collect,
       )
       .option(
-        '--secret <[node:]name[=file]>',
+        '--secret-param <[node:]name[@file]>',
         "ask for an agent's secret parameter, or read it from a file; may be repeated",
         collect,
       )

@@ -24,7 +24,7 @@ import type { TaskCall, TaskFlags } from './task-command.ts';
 export interface FencingFlags {
   readonly user?: string;
   readonly passwordFile?: readonly string[];
-  readonly secret?: readonly string[];
+  readonly secretParam?: readonly string[];
   readonly sshKey?: string;
   readonly guest?: readonly string[];
   readonly insecure?: boolean;
@@ -51,10 +51,10 @@ function parseDevice(word: string): Device | undefined {
 
 function optionError(
   kind: KindName,
-  { sshKey, guest, insecure, passwordFile, secret }: FencingFlags,
+  { sshKey, guest, insecure, passwordFile, secretParam }: FencingFlags,
   user: string,
 ): string | undefined {
-  if (secret !== undefined) return '--secret applies only to a fence agent. Use --password-file.';
+  if (secretParam !== undefined) return '--secret-param applies only to a fence agent. Use --password-file.';
   if (sshKey !== undefined && kind !== 'libvirt') return '--ssh-key applies only to libvirt.';
   if (sshKey !== undefined && passwordFile !== undefined) return 'Give either --ssh-key or --password-file.';
   if (guest !== undefined && !isHypervisor(kind)) return '--guest applies only to libvirt and proxmox.';

@@ -28,8 +28,10 @@ export const stripCommand = (parameters: readonly string[] = ownOutlets): string
 
 /** Returns what the command has printed, also after the boot of its host. */
 export async function runToEnd(host: AnyHost, argv: readonly string[]): Promise<string> {
-  const { code, stdout, stderr } = await host.run(argv, { timeoutMs: 600_000 });
-  if (code !== 255) return stdout + stderr;
+  const bootId = ['cat', '/proc/sys/kernel/random/boot_id'];
+  const before = await host.must(bootId);
+  const { stdout, stderr } = await host.run(argv, { timeoutMs: 600_000 });
+  if ((await host.run(bootId)).stdout === before) return stdout + stderr;
   // A failed disk also shows no record, so the host itself must answer.
   const idle = 'test ! -e /var/lib/heartbeat/procedure.json && ! systemctl is-active pairbeat-resume';
   await until('the task has ended', async () => (await host.run(['sh', '-c', idle])).code === 0);

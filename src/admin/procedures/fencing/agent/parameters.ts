@@ -7,7 +7,7 @@ export type Values = Readonly<Record<string, string>>;
 export type Declared = Pick<DeclaredParameter, 'name' | 'required' | 'attributes' | 'content'>;
 
 const refusals: readonly (readonly [RegExp, string])[] = [
-  [/^(action|delay|method|plug_separator)$/, 'Pairbeat decides when and how the device switches'],
+  [/^(action|delay|method)$/, 'Pairbeat decides when and how the device switches'],
   [/^(help|version|missing_as_off|earlyexit|network_fencing)$/, 'the agent could report success for a host that runs'],
   [/^(verbose|verbose_level|debug_file|boto3_debug)$/, 'the agent would log its credentials'],
 ];
@@ -46,7 +46,7 @@ export function checkedValues(
   if (missing !== undefined)
     return refuse(
       missing,
-      `it is missing, so add ${isSecret(missing) ? `--secret ${missing}` : `${missing}=VALUE, or ${fields.node}:${missing}=VALUE for one node`}`,
+      `it is missing, so add ${isSecret(missing) ? `--secret-param ${missing}` : `${missing}=VALUE, or ${fields.node}:${missing}=VALUE for one node`}`,
     );
   // Only a power-off can be verified.
   const cycles = declared.some(({ name, content }) => name === 'method' && content['default'] === 'cycle');
@@ -55,9 +55,10 @@ export function checkedValues(
 
 /** A list in `ip` or `plug` has one entry for each of two power supplies. Returns undefined for any other list. */
 export function suppliesOf(values: Values): Values[] | undefined {
-  const lists = ['ip', 'plug'].flatMap((name) =>
-    values[name]?.includes(',') ? [[name, values[name].split(',').map((entry) => entry.trim())] as const] : [],
-  );
+  // Some strips have a comma in the name of one outlet.
+  const lists = Object.entries({ ip: ',', plug: values['plug_separator'] ?? ',' })
+    .map(([name, separator]) => [name, (values[name] ?? '').split(separator).map((entry) => entry.trim())] as const)
+    .filter(([, entries]) => entries.length > 1);
   if (lists.some(([, entries]) => entries.length !== 2 || entries.includes(''))) return undefined;
   return (lists.length === 0 ? [0] : [0, 1]).map((at) => ({
     ...values,

@@ -16,6 +16,7 @@ import type { Terminal } from '../../../../../src/cli/common/terminal.ts';
 import { readAgentRequest } from '../../../../../src/cli/pairbeat/tasks/fence-agent-request.ts';
 import type { FencingFlags } from '../../../../../src/cli/pairbeat/tasks/run-fencing.ts';
 import { type Result, success } from '../../../../../src/core/base/result.ts';
+import { maskEmbeddedSecrets } from '../../../../../src/core/base/secret.ts';
 import type { Cib } from '../../../../../src/core/cib/model.ts';
 import { parseCib, printCib } from '../../../../../src/core/cib/xml.ts';
 import { describe } from '../../../../../src/messages/catalogue.ts';
@@ -47,7 +48,7 @@ const declared = [
   ...[...renamed('username', 'login'), ...renamed('password', 'passwd'), ...renamed('debug_file', 'debug')],
   parameter('ssl_insecure', { content: { type: 'boolean' } }),
   parameter('method', { content: { default: 'cycle' } }),
-  ...['community', 'tenantId', 'missing_as_off'].map((name) => parameter(name)),
+  ...['community', 'tenantId', 'missing_as_off', 'plug_separator'].map((name) => parameter(name)),
 ];
 
 class World {
@@ -142,7 +143,7 @@ vi.mock('../../../../../src/admin/procedures/rolling/ready.ts', () => ({
 
 const outlets = 'strip ip=pdu node1:plug=1 node2:plug=2';
 function read(line: string, flags: FencingFlags = {}): Promise<Result<AgentRequest>> {
-  const all = { secret: [`community=${secretFile}`], reset: true, yes: true, ...flags };
+  const all = { secretParam: [`community@${secretFile}`], reset: true, yes: true, ...flags };
   return readAgentRequest(line.split(' '), all, nodes, {} as Terminal);
 }
 
@@ -152,7 +153,7 @@ async function add(line = outlets, flags: FencingFlags = {}): Promise<Result<unk
 }
 
 const textOf = (result: Result<unknown>): string =>
-  result.ok ? '' : Object.values(describe(result.problem)).join(' ');
+  result.ok ? '' : maskEmbeddedSecrets(Object.values(describe(result.problem)).join(' '));
 const devices = (): Record<string, Record<string, string>> =>
   Object.fromEntries(
     world.cib.configuration.resources.flatMap((one) =>
@@ -210,7 +211,7 @@ it('has the peer restore the power if the outlets are swapped, and names a comma
   const text = textOf(await add());
   expect([world.cuts, world.off]).toEqual([['node1 while active'], undefined]);
   expectUntouched();
-  const [, line = ''] = /are swapped.* pairbeat add fencing (.*) --secret community=\S+ --reset/.exec(text) ?? [];
+  const [, line = ''] = /are swapped.* pairbeat add fencing (.*) --secret-param community@\S+ --reset/.exec(text) ?? [];
   expect(await add(line)).toMatchObject({ value: { outcome: 'done' } });
 });
 
@@ -243,6 +244,12 @@ it('puts two power supplies into one level, which follows a later BMC', async ()
   expect(levels()).toEqual(
     nodes.flatMap((node) => [`${node} 1 fence-${node}`, `${node} 2 fence-${node}-power,fence-${node}-power2`]),
   );
+});
+
+it('takes a comma for part of an outlet if another separator is set', async () => {
+  world.wiring = { '1,1': 'node1', '1,2': 'node2' };
+  await add('strip ip=a node1:plug=1,1 node2:plug=1,2 plug_separator=+');
+  expect(Object.values(devices()).map(({ plug }) => plug)).toEqual(['1,1', '1,2']);
 });
 
 it('removes the devices with their levels and secrets', async () => {
@@ -283,8 +290,8 @@ it.each<[string, RegExp, FencingFlags?]>([
   [`${outlets} ipaddr=other`, /ip .* given twice/],
   [`${outlets} node1:plug=3`, /given twice.*plug=1,2/],
   [`${outlets} ssl_insecure=maybe`, /1 or 0/],
-  [`${outlets} passwd=hunter2`, /--secret passwd/],
-  [`${outlets} url=https://me:hunter2@pdu`, /--secret url/],
+  [`${outlets} passwd=hunter2`, /--secret-param passwd/],
+  [`${outlets} url=https://me:hunter2@pdu`, /--secret-param url/],
   [`${outlets} hunter2`, /NAME=VALUE/],
   [`${outlets} tenantId=x\naction=on`, /NAME=VALUE/],
   [outlets, /no terminal to ask on/, { user: 'admin' }],
