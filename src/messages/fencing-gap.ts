@@ -5,7 +5,7 @@ import { agentsOf, holdsWritesAlone } from '../core/protection/last-protection.t
 
 const witnessRemedies: Readonly<Record<FencingGap['witness'], string>> = {
   none: 'Add a witness ("pairbeat add witness")',
-  unenforced: 'Give each node a watchdog, which the witness needs (docs/configure/watchdog.md),',
+  unenforced: 'Give each node a watchdog, which the witness needs (repeat "pairbeat add witness"),',
   away: 'Bring the witness back,',
 };
 
