@@ -34,6 +34,8 @@ interface Work {
   /** The work has had a visible effect. On the node of the command, the begin has then been mailed. */
   isVisible?: boolean;
   hasIncident?: boolean;
+  /** The alarm about different configurations was not mailed, so its end is not either. */
+  isDifferenceHeld?: boolean;
   /** What the mail with the result has said about the cluster. */
   reported?: 'healthy' | 'troubled';
 }
@@ -165,7 +167,13 @@ export class PlannedWork {
     return this.#work?.note.owner === this.#parts.node;
   }
 
-  #taskOf(alert: Alert, { note }: Work): string | undefined {
+  #taskOf(alert: Alert, work: Work): string | undefined {
+    const { note } = work;
+    // The nodes get the line one after the other. A difference that lasts is mailed as the verdict.
+    if (alert.kind === 'alarm' && alert.code === 'configuration-differs' && note.task === 'add witness') {
+      if (!alert.isOver) work.isDifferenceHeld = this.task !== undefined;
+      return work.isDifferenceHeld ? note.task : undefined;
+    }
     if (alert.kind === 'verdict') return alert.planned;
     if (alert.kind === 'node' && alert.state === 'lost') return this.taskOfLoss;
     if (alert.kind === 'fencing')

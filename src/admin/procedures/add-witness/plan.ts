@@ -39,7 +39,7 @@ function hostLine({ node, found }: WitnessPlan['hosts'][number]): string[] {
   if (found === undefined) return [];
   const { driver, modules, unloaded = [] } = found;
   if (driver.identity !== softdog.identity)
-    return [`${node} uses the watchdog ${driver.identity || modules[0] || 'that it has'}.`];
+    return [`${node} uses the watchdog ${driver.identity || modules[0] || 'of an unknown driver'}.`];
   const hint = unloaded.map((name) => ` To use its hardware instead, run "modprobe ${name}" there first.`);
   return [`${node} uses softdog, which cannot reset a host whose kernel hangs.${hint.join('')}`];
 }

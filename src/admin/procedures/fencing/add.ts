@@ -103,7 +103,7 @@ function limitsOf({ kind, targets, hasWitness, hasSecondLevel }: FencingPlan): s
       ? 'The second level is then used.'
       : hasWitness
         ? 'The witness covers that case if both nodes have a watchdog.'
-        : 'The peer then takes nothing over until you run "pairbeat confirm-off". To survive that, add a witness with watchdogs: "pairbeat witness add".',
+        : 'The peer then takes nothing over until you run "pairbeat confirm-off". To survive that, add a witness with watchdogs: "pairbeat add witness".',
     ...(isShared ? ['Both nodes run on one hypervisor, so its failure ends both.'] : []),
     ...(kind === 'proxmox' && !isShared && address === otherAddress
       ? [`Both devices fail while ${address} is down. With NODE=ADDRESS, each can use another host.`]

@@ -272,3 +272,17 @@ it.each([
   log.write('warning', { code: 'found-running-stray', fields: {} });
   expect(write.mock.calls[0]![0]).toBe(level);
 });
+
+it.each([
+  ['add witness', []],
+  ['patch', [expect.stringMatching(/differs/)]],
+])('holds the alarm about different configurations only for add witness, in "%s"', async (task, mails) => {
+  const pair = await Pair.up();
+  await pair.note({ task });
+  for (const isOver of [false, true])
+    pair.daemons
+      .get('node2')!
+      .send({ kind: 'alarm', node: 'node2', code: 'configuration-differs', isOver, text: 'differs' });
+  await pair.wait(30);
+  expect(pair.mails).toEqual(mails);
+});

@@ -260,7 +260,7 @@ const notNeeded: Readonly<Record<string, string>> = {
   'failures and history': `crm-failures.json earlier-failures.json failed-stops.json stuck-at-peer.json split.json journal
     taken-on-silence.json lost-commits.json last-drill.json watchdog-tests.json failback.json`,
   'work on the old hosts': `standby.json unmanaged.json unmanaged-at-peer.json procedure.json postgresql-setup.json
-    switch.json restoring`,
+    switch.json restoring witness-change.json`,
   'records of the data and the files of the old hosts': 'record.json files state.json undo.json',
   'made anew, or saved from its source': 'crm fencing fifo reserve',
   'in another directory': `package.json files.json web-firewall.json daemon.json status.json trouble.json contact-probe.json
