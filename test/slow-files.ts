@@ -69,6 +69,7 @@ export const slowFiles: readonly string[] = [
   'unit/core/node/crm/shutdown-lock.test.ts',
   'unit/core/node/crm/task-limits.test.ts',
   'unit/core/node/fencing/device-wait-model.test.ts',
+  'unit/core/node/fencing/first-device-model.test.ts',
   'unit/core/node/fencing/inherited-evidence.test.ts',
   'unit/core/node/fencing/intent-model.test.ts',
   'unit/core/node/fencing/intent.test.ts',

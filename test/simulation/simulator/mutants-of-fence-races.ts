@@ -5,9 +5,31 @@ const folder = 'src/core/node/fencing';
 const intentTest = 'test/unit/core/node/fencing/intent.test.ts';
 const waitModelTest = 'test/unit/core/node/fencing/device-wait-model.test.ts';
 const waitRulesTest = 'test/unit/core/node/fencing/device-wait-rules.test.ts';
+const firstDeviceTest = 'test/unit/core/node/fencing/first-device-model.test.ts';
 const racesTest = 'test/simulation/simulator/fence-races.test.ts';
 
 const mutants: readonly Mutant[] = [
+  {
+    name: 'the first device is one that has answered only before the loss',
+    file: `${folder}/first-device.ts`,
+    find: 'repliedUs >= query.askedUs',
+    replace: 'true',
+    test: firstDeviceTest,
+  },
+  {
+    name: 'the wait for the first device uses up the lead in a split',
+    file: `${folder}/first-device.ts`,
+    find: 'fencing.requestedUs + spareUs',
+    replace: 'Infinity',
+    test: firstDeviceTest,
+  },
+  {
+    name: 'the first device is the only one that is tried',
+    file: `${folder}/workflow.ts`,
+    find: '(fencing.attempts + (fencing.firstDevice ?? 0))',
+    replace: '(fencing.firstDevice ?? 0)',
+    test: firstDeviceTest,
+  },
   {
     name: "a node fences without the peer's acknowledgement",
     file: `${folder}/intent-state.ts`,

@@ -159,6 +159,8 @@ export interface FencingState {
   survivedGeneration: number;
   /** The last query for the power of a peer that was late (late-peer.ts). */
   lateQuery?: LateQuery;
+  /** The index of the device with which the request has begun (first-device.ts). */
+  firstDevice?: number;
   /** The devices that have reported the peer as on (late-peer.ts). A checkpoint of an earlier release lacks this. */
   readonly reportedOn?: Set<string>;
   /** The devices that have never done so, and have reported it as off while it was up (wrong-outlet.ts). */

@@ -32,7 +32,9 @@ export function askAboutLatePeer(state: NodeState): void {
   const { fencing, peer, nowUs } = state;
   if (stageOf(state) !== 'member' || peer.presence !== 'up' || !needsProof(state) || isFencingSuspended(state)) return;
   // With a witness, the vote decides which node fences, and there is no delay.
-  if (state.lease !== undefined || delayBeforeFirstAttemptMs(state) === 0) return;
+  const hasDelay = state.lease === undefined && delayBeforeFirstAttemptMs(state) > 0;
+  // Among several devices, the answers also decide which one begins (first-device.ts).
+  if (!hasDelay && trustedDevices(state).length < 2) return;
   if (fencing.lateQuery !== undefined && nowUs < fencing.lateQuery.askedUs + pauseUs) return;
   fencing.lateQuery = { askedUs: nowUs, peerHeardUs: peer.lastHeardUs, answers: new Map() };
   askPower(state);
@@ -49,9 +51,11 @@ export function isLatePeerOff(state: NodeState): boolean {
   return answers.includes('off') && !answers.includes('on');
 }
 
-/** Returns the devices' latest answers, unless the peer has been heard since they were asked. */
-function answersOf({ fencing: { lateQuery }, peer }: NodeState): FencePower[] {
+const answersOf = (state: NodeState): FencePower[] => [...(currentQueryOf(state)?.answers.values() ?? [])];
+
+/** Returns the last query, unless the peer has been heard since. */
+export function currentQueryOf({ fencing: { lateQuery }, peer }: NodeState): NodeState['fencing']['lateQuery'] {
   // After a stall of this node the peer is not `silent` but unknown, and may have booted long ago.
   const isCurrent = peer.presence === 'silent' && lateQuery?.peerHeardUs === peer.lastHeardUs;
-  return isCurrent ? [...lateQuery.answers.values()] : [];
+  return isCurrent ? lateQuery : undefined;
 }

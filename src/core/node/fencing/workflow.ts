@@ -30,6 +30,7 @@ import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
 import { awaitsDevices, deviceWaitMs, skipsDeviceWait } from './device-wait.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
+import { firstDeviceOf } from './first-device.ts';
 import { beginToAct, endIntent, mustYield } from './intent.ts';
 import { askAgainIfPeerWasOn, isLatePeerOff } from './late-peer.ts';
 import { hasLeftResourcesRunning, isFencingSuspended, noteSparedPeer } from './maintenance.ts';
@@ -381,6 +382,11 @@ function settleWaiting(state: NodeState): void {
     if (state.nowUs < fencing.attempt.limitUs) return holdUp(state, fencing.attempt.limitUs);
     fencing.attempt = undefined;
   }
+  if (fencing.attempts === 0) {
+    const first = firstDeviceOf(state);
+    if ('untilUs' in first) return void arm(state.timers, 'fencing', first.untilUs);
+    fencing.firstDevice = first.index;
+  }
   if (beginToAct(state, 'device')) startAttempt(state);
 }
 
@@ -417,7 +423,7 @@ function startAttempt(state: NodeState): void {
     isGone || fencing.ordered !== undefined || (isFencingDemanded(state) && state.peer.presence === 'up'),
     'S6: only a peer that is lost or unresponsive, reports a failed stop, or is named in an order may be fenced',
   );
-  const name = devices[fencing.attempts % devices.length]!;
+  const name = devices[(fencing.attempts + (fencing.firstDevice ?? 0)) % devices.length]!;
   const action = cutsOnlyStorage(state, name) ? 'off' : (fencing.ordered?.action ?? settings.action);
   const timeoutMs = settings.devices.find((device) => device.name === name)?.timeoutMs ?? settings.timeoutMs;
   const id = fencing.nextAttemptId++;

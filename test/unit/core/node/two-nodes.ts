@@ -73,6 +73,7 @@ export class TwoNodes {
   ownDevice: (node: Name, action: UnfenceAction) => UnfenceOutcome | 'never' = () => 'failed';
   /** Whether a device replies to that node's probe. */
   answers: (node: Name, device: string) => boolean = () => true;
+  probeMs: (device: string) => number = () => 1;
   /** The true power state of a machine, which may be on although its daemon is dead. */
   power: (node: Name) => FencePower = (node) => (this.members[node].alive ? 'on' : 'off');
   private readonly cancelledAttempts = new Set<string>();
@@ -331,7 +332,7 @@ export class TwoNodes {
         const detail = ok ? '' : 'no route';
         const is = ok ? this.power(target as Name) : 'unknown';
         const power = effect.power === true ? { power: is } : {};
-        return answer(1, () => ({
+        return answer(this.probeMs(device), () => ({
           to: 'node',
           event: { type: 'fenceDeviceProbed', nowUs: this.nowUs, device, ok, detail, ...power },
         }));
