@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type AgentSteps, agentSteps } from '../../../../../src/admin/procedures/fencing/agent/host-steps.ts';
 import { success } from '../../../../../src/core/base/result.ts';
+import { nodeName } from '../../../../../src/core/base/types.ts';
+import { createFencer } from '../../../../../src/io/fencing/fencer.ts';
 
 vi.mock('../../../../../src/client/connection.ts', () => ({
   ask: async () => success({ cluster: { nodes: [{ online: true }, { online: false }] } }),
@@ -43,6 +45,20 @@ it('gives the agent a secret that only its owner can read, and masks it in an er
   expect(statSync(tokenFile()).mode & 0o777).toBe(0o600);
   expect(await steps.examine(feed('1'))).toMatchObject({ ok: true });
   expect(JSON.stringify(await steps.examine(feed('broken')))).toContain('Failed: ****** is refused');
+});
+
+it("lets the daemon's fencer read the stored secret, and name its file if that is missing", async () => {
+  const parameters = { form: 'named', values: feed('1').supplies[0]! } as const;
+  const fencer = createFencer({
+    ...{ nowMs: () => performance.now(), haDir: () => haDir, toolsDir: () => haDir, secretsDir: haDir },
+    devices: () => [{ name: 'strip', type: 'fence_files', kind: 'agent', parameters }],
+    marker: 'test',
+    log: () => undefined,
+  });
+  const probe = { device: 'strip', target: nodeName('node2'), timeoutMs: 60_000, power: true } as const;
+  expect(await fencer.probe(probe)).toMatchObject({ power: 'on' });
+  rmSync(tokenFile());
+  expect(await fencer.probe(probe)).toMatchObject({ ok: false, detail: expect.stringContaining('node2/token') });
 });
 
 it('refuses an outlet that is off while its node runs', async () => {

@@ -211,7 +211,8 @@ it('has the peer restore the power if the outlets are swapped, and names a comma
   const text = textOf(await add());
   expect([world.cuts, world.off]).toEqual([['node1 while active'], undefined]);
   expectUntouched();
-  const [, line = ''] = /are swapped.* pairbeat add fencing (.*) --secret-param community@\S+ --reset/.exec(text) ?? [];
+  const [, line = ''] =
+    /are swapped.* "pairbeat add fencing (.*) --secret-param community@\S+ --reset/.exec(text) ?? [];
   expect(await add(line)).toMatchObject({ value: { outcome: 'done' } });
 });
 
