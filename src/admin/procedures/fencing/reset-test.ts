@@ -18,6 +18,8 @@ export interface ResetTest {
   readonly how: 'restart' | 'fence';
   readonly node: string;
   readonly label: string;
+  /** The host must boot by itself when its power returns. */
+  readonly isOutlet?: true;
   restart(notes: Notes): Promise<Result<unknown>>;
   isOff?(): Promise<Result<boolean>>;
 }
@@ -129,6 +131,9 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
     if (stayedOff) return failure('fencing-stayed-off', fields);
     const hasBooted = (which: keyof Facts): boolean => now.value[which].bootId !== before[which].bootId;
     const wasSent = now.value.issuer.resetAtMs[how] >= before.issuer.nowMs;
+    // Nothing has waited for this host, so an administrator may have switched it on.
+    const isLate = wasSent && now.value.issuer.nowMs - now.value.issuer.resetAtMs[how] > bootWaitMs;
+    if (isLate && test.isOutlet && node === here) return failure('fencing-not-back', fields);
     if (hasBooted('target')) return success(wasSent);
     if (hasBooted('issuer')) return how === 'restart' ? failure('fencing-reset-peer', fields) : success(false);
     return wasSent ? failure('fencing-no-reset', fields) : success(false);

@@ -50,7 +50,6 @@ const causes: Readonly<Record<string, string>> = {
   'fencing-reset-peer': 'fencing-outlets-swapped',
   'fencing-no-reset': 'fencing-stayed-up',
   'fencing-not-back': 'fencing-not-booted',
-  'fencing-stayed-off': 'fencing-not-booted',
 };
 
 function testStep(plan: AgentPlan, target: Target, context: TaskContext): TaskStep {
@@ -65,7 +64,7 @@ function testStep(plan: AgentPlan, target: Target, context: TaskContext): TaskSt
     if (cycled.ok) notes.set(fencingMsNote, String(Math.max(cycled.value, Number(notes.get(fencingMsNote) ?? 0))));
     return cycled;
   }
-  const step = resetStep({ how: 'restart', node, label: labelOf(target), restart }, context);
+  const step = resetStep({ how: 'restart', node, label: labelOf(target), isOutlet: true, restart }, context);
   return {
     ...step,
     async perform(notes) {

@@ -6,7 +6,7 @@ import { ask } from '../../../../client/connection.ts';
 import { readMetadata } from '../../../../core/agent-kit/read-metadata.ts';
 import { failure, success } from '../../../../core/base/result.ts';
 import { makeDirectoryDurably, replaceDurably } from '../../../../durable/files.ts';
-import { capabilitiesIn, createFenceAgent } from '../../../../io/fencing/fence-agent.ts';
+import { capabilitiesIn, createFenceAgent, hasAction } from '../../../../io/fencing/fence-agent.ts';
 import { createFenceLevel } from '../../../../io/fencing/fence-level.ts';
 import type { FenceAdapter } from '../../../../io/fencing/fence-report.ts';
 import { createFenceRun, type FenceRun } from '../../../../io/fencing/fence-run.ts';
@@ -59,6 +59,11 @@ function stepsOn({ node: self, haDir, runDir }: NodeContext): AgentSteps {
     Object.entries(secrets).flatMap(([node, values]) =>
       Object.entries(values).map(([name, value]) => [join(folderOf(haDir, id, node), name), `${value}\n`] as const),
     );
+  /** The daemon reads the metadata only once, so that time does not count. */
+  async function startTiming({ agent }: Feed): Promise<number> {
+    await hasAction(findFenceProgram(agent, haDir) ?? agent, newRun(), 'off');
+    return performance.now();
+  }
   async function switchOn(level: FenceAdapter, node: string): Promise<void> {
     for (let count = 1; count < 5 && !(await level.switchOn(newRun(), node)).ok; count += 1) await delay(2000);
   }
@@ -74,7 +79,7 @@ function stepsOn({ node: self, haDir, runDir }: NodeContext): AgentSteps {
         : failure('fencing-agent-unsuitable', { agent, node: self });
     },
     async examine(feed) {
-      const beganMs = performance.now();
+      const beganMs = await startTiming(feed);
       for (const { name, adapter } of partsOf(feed)) {
         const report = await adapter.power?.(newRun(), feed.node);
         if (report?.power === 'off') return failure('fencing-reported-off', { node: feed.node, machine: name });
@@ -91,7 +96,7 @@ function stepsOn({ node: self, haDir, runDir }: NodeContext): AgentSteps {
     holds: async (input) => success(filesOf(input).every(([file, text]) => textOf(file) === text)),
     async cycle(feed) {
       const level = createFenceLevel(partsOf(feed));
-      const beganMs = performance.now();
+      const beganMs = await startTiming(feed);
       const { outcome, detail } = await level.fence(newRun(), 'reset', feed.node);
       const tookMs = performance.now() - beganMs;
       await switchOn(level, feed.node);

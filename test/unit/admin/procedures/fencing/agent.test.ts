@@ -66,7 +66,7 @@ class World {
   readonly #boots = new Map<string, number>();
   readonly #sentAt = new Map<string, number>();
   #guarded: string | undefined;
-  #clock = 0;
+  clock = 0;
 
   #stepsOn(self: string): Partial<FencingSteps> | AgentSteps {
     return {
@@ -81,7 +81,7 @@ class World {
       readResets: async () =>
         success({
           bootId: `${this.#boots.get(self)}`,
-          nowMs: ++this.#clock,
+          nowMs: ++this.clock,
           resetAtMs: { restart: this.#sentAt.get(self) ?? 0, fence: 0 },
         }),
       describe: async () => success(declared),
@@ -98,7 +98,7 @@ class World {
         this.seen.push(JSON.stringify([this.cib, this.runs.record]));
         this.#boots.set(hit, (this.#boots.get(hit) ?? 0) + 1);
         if (this.staysOff || (hit === self && this.#guarded !== node)) this.off = hit;
-        if (hit !== self) this.#sentAt.set(self, ++this.#clock);
+        if (hit !== self) this.#sentAt.set(self, ++this.clock);
         return success(4000);
       },
     } satisfies Partial<Omit<FencingSteps, keyof AgentSteps>> & AgentSteps as AgentSteps;
@@ -227,6 +227,14 @@ it('spares this host if the peer stays off when its power returns', async () => 
   world.staysOff = true;
   expect(await add()).toMatchObject({ problem: { code: 'fencing-not-booted' } });
   expect([world.cuts, printCib(world.cib)]).toEqual([['node2'], initial]);
+});
+
+it('fails if this host boots only long after its power has returned', async () => {
+  const request = await read(outlets);
+  await world.runs.cutPower(addAgentFencing, request.ok ? request.value : expect.fail(), 3);
+  world.clock += 16 * 60_000;
+  expect(await add()).toMatchObject({ problem: { code: 'fencing-not-booted', fields: { node: 'node1' } } });
+  expectUntouched();
 });
 
 it.each(['before', 'after'])('is the second level behind BMCs that are added %s it', async (when) => {
