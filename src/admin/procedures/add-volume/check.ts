@@ -165,7 +165,8 @@ export async function checkVolume(pair: RunningPair, request: VolumeRequest): Pr
     (engineVolumeAt(directory) ?? basename(directory)).replace(/[^\w-]/g, '_').slice(0, 30),
     takenIds(cib),
   ];
-  const id = newId(taken, taken.has(name) || !/^[a-z]/i.test(name) ? `volume-${name}` : name);
+  const id = request.name ?? newId(taken, taken.has(name) || !/^[a-z]/i.test(name) ? `volume-${name}` : name);
+  if (taken.has(id)) return failure('usage', { reason: `The name ${id} is in use. Choose another one with --name.` });
   const disks = await planDisks(pair, id, request.disk);
   if (!disks.ok) return disks;
   const content: Content = existsSync(directory)

@@ -13,6 +13,7 @@ export interface VolumeRequest {
   readonly directory: string;
   readonly disk: DiskRequest;
   readonly with?: string | undefined;
+  readonly name?: string | undefined;
 }
 
 export interface VolumePlan {

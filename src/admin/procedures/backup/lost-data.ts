@@ -52,7 +52,7 @@ export const lostVolumes: RestorePart = (cib, addresses) =>
           : `--device ${disks[node]} --peer-device ${disks[peer]}`;
         return [
           `Restore the files of ${directory} into that folder on ${node}, provide blank disks, and run there:`,
-          `  pairbeat add volume ${directory} ${disk}${follower ? ` --with ${follower}` : ''}`,
+          `  pairbeat add volume ${directory} ${disk}${follower ? ` --with ${follower}` : ''} --name ${id}`,
         ];
       },
     };

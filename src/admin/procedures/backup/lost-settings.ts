@@ -14,10 +14,7 @@ function merged(sets: readonly NvSet[], omitted: readonly string[] = []): NvSet[
     .filter((pair) => !omitted.includes(pair.name ?? ''))
     .filter((pair) => pair.name === undefined || pair === all.find(({ name }) => name === pair.name))
     .map(({ id, ...pair }) => pair);
-  return [
-    ...(sets.length > 0 ? [{ pairs }] : []),
-    ...sets.filter((set) => !isPlain(set)).map(({ id, ...set }) => set),
-  ];
+  return [...(sets.length > 0 ? [{ pairs }] : []), ...sets.filter((set) => !isPlain(set)).map(({ id, ...set }) => set)];
 }
 
 const isSameAction = (one: Operation, other: Operation): boolean =>
@@ -29,8 +26,10 @@ function settingsOf(saved: Primitive, { params, operations }: LostData['added'][
     const added = operations.find((other) => saved.operations.find((own) => isSameAction(own, other)) === one);
     return added && operationId(saved.id, added.name, added.interval);
   };
+  // Without its agent, the primitive is invalid on its own. So cibadmin fails unless the command has added it.
+  const { class: _class, provider: _provider, type: _type, template: _template, ...rest } = saved;
   return {
-    ...saved,
+    ...rest,
     params: merged(saved.params, params),
     meta: merged(saved.meta),
     operations: saved.operations.map(({ id: _, ...one }, at) => {

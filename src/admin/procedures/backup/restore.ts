@@ -271,7 +271,12 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
   ];
   const advice = [
     ...(restored?.lost.flatMap((lost) => lost.advice({ hostOf, megabytes: backup.megabytes })) ?? []),
-    ...(last.length > 0 ? ['When all data is restored and replicated, run:', ...last] : []),
+    ...(last.length > 0
+      ? [
+          `When ${restored?.settings ? 'every "pairbeat add" above has succeeded, and ' : ''}all data is restored and replicated, run:`,
+          ...last,
+        ]
+      : []),
   ];
   const lines = [
     'The pair is restored. "pairbeat status" shows its state, and "pairbeat drill" tests it.',

@@ -17,6 +17,7 @@ export const addVolume: TaskCommand<VolumeFlags> = {
       .option('--peer-device <device>', "the peer's device, if it has another name")
       .option('--size <size>', 'instead of a device, create a logical volume of this size, such as 20G')
       .option('--volume-group <name>', 'the LVM group for --size (default: the one with enough space)')
+      .option('--name <name>', "the name of the resource (default: the folder's name)")
       .option('--with <name>', "the group or service that uses the folder (default: the address's group)"),
   run: async (call) => (await import('./run-add-volume.ts')).runAddVolume(call),
 };

@@ -15,6 +15,7 @@ export interface VolumeFlags {
   readonly size?: string;
   readonly volumeGroup?: string;
   readonly with?: string;
+  readonly name?: string;
 }
 
 const usage = (reason: string): Result<never> => failure('usage', { reason });
@@ -40,8 +41,11 @@ export function readVolumeRequest(typed: string | undefined, flags: VolumeFlags)
   const path = unquoted(typed ?? '');
   if (path === '' || !isPlainPath(resolve(path)))
     return usage(`"${path}" cannot be a volume. Name a folder whose path has only letters, digits and _.:@+=- in it.`);
+  const name = optional(flags.name);
+  if (name !== undefined && !/^[a-z][\w-]{0,39}$/i.test(name))
+    return usage('--name takes up to 40 letters, digits, "_" and "-", and begins with a letter.');
   const disk = readDisk(flags);
-  return disk.ok ? success({ directory: resolve(path), disk: disk.value, with: optional(flags.with) }) : disk;
+  return disk.ok ? success({ directory: resolve(path), disk: disk.value, with: optional(flags.with), name }) : disk;
 }
 
 export const runAddVolume = (call: TaskCall<VolumeFlags>): Promise<number> =>

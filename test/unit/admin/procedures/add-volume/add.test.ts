@@ -111,6 +111,15 @@ it('ties the volume of a service beside a group to that group, so that they cann
   expect(await fake.show()).toMatch(/colocation \S+ inf: service cache-clone:Promoted/);
 });
 
+it('gives the volume the chosen name, unless that is taken or invalid', async () => {
+  const { fake, add } = await setUp();
+  expect(readVolumeRequest('/srv', { size: '1G', name: 'a/b' })).toMatchObject({ problem: { code: 'usage' } });
+  expect(readVolumeRequest('/srv', { size: '1G', name: 'www-0' })).toMatchObject({ value: { name: 'www-0' } });
+  expect(await add({ name: 'nginx' })).toMatchObject({ problem: { code: 'usage' } });
+  await add({ name: 'volume-cache' });
+  expect(volumesIn(fake.cib)).toMatchObject([{ id: 'volume-cache', clone: 'volume-cache-clone' }]);
+});
+
 it('never lets the service start on the empty mount point, and asks to be continued', async () => {
   const { fake, add, pair, killAt, revertTemporary } = await setUp();
   await killAt('node1 setAside');

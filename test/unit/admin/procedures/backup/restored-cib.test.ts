@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { withVolume } from '../../../../../src/admin/procedures/add-volume/resources.ts';
 import { restoredCib, startingOn } from '../../../../../src/admin/procedures/backup/restored-cib.ts';
 import { withDatabase } from '../../../../../src/admin/procedures/postgresql/resources.ts';
+import { withoutResources } from '../../../../../src/admin/procedures/resources/delete.ts';
 import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.ts';
 import { cibadmin } from '../../../../../src/cli/pacemaker/commands/cibadmin.ts';
 import { emptyCibText } from '../../../../../src/core/cib/empty.ts';
@@ -72,7 +73,7 @@ order service-after-www Mandatory: www-clone:promote service:start
 `);
   expect(shown).not.toMatch(/Volume/);
   expect(stopped).toEqual(['nginx']);
-  expect(commands).toEqual([`pairbeat add volume /var/www ${options} --with service`]);
+  expect(commands).toEqual([`pairbeat add volume /var/www ${options} --with service --name www`]);
 });
 
 it.each([
@@ -140,6 +141,22 @@ it.each([
     expect(modified).toMatchObject({ code: 0 });
     expect(readFileSync(file, 'utf8')).not.toContain('"old"');
     expect(await show(readFileSync(file, 'utf8'))).toEqual(await show(saved('new')));
+  },
+);
+
+it.each(['db-clone', 'db-address', 'www-clone'])(
+  'changes nothing with the settings while %s is missing',
+  async (id) => {
+    const saved = withData((await restore('')).cib, 'old');
+    const restored = restoredCib(saved, [], []);
+    if (!restored.ok) return expect.fail();
+    const [file, before] = [join(temporaryDirectory(), 'cib.xml'), printCib(withoutResources(saved, [id]))];
+    writeFileSync(file, before);
+    const argv = ['--modify', '--xml-text', restored.value.settings!];
+    const modified = await run((terminal) => runCrmCommand('cibadmin', cibadmin, argv, terminal), {
+      environment: { CIB_file: file },
+    });
+    expect([modified.code, readFileSync(file, 'utf8')]).toEqual([78, before]);
   },
 );
 
