@@ -21,6 +21,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   upgrade: async () => (await import('./upgrade/renew.ts')).upgradeSteps,
   patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
   files: async () => (await import('./files/parcels.ts')).parcelSteps,
+  fileHurry: async () => (await import('./files/hurry.ts')).hurrySteps,
   fileSync: async () => (await import('./files/sync.ts')).syncSteps,
   fileSyncAfterStop: async () => (await import('./files/after-stop.ts')).afterStopSteps,
   rehearsal: async () => (await import('./rehearsal/host-steps.ts')).rehearsalSteps,

@@ -59,6 +59,8 @@ export interface Trial {
   readonly services: readonly string[];
   /** Those for which an error counts even if their request tolerates it, because they had none before. */
   readonly strict?: readonly string[];
+  /** Their fail counts, which tell a stop after a failure from a planned one. */
+  readonly before?: readonly { readonly key: string; readonly unit: string; readonly failCount: number }[];
 }
 
 export interface KeptState {

@@ -4,6 +4,7 @@ import { deciderOf, pathsOf, readSets, readState } from '../../../io/kept-files/
 import { stampOf } from '../../../io/kept-files/walk.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { runningPair } from '../runner/running-pair.ts';
+import { inHurry } from './hurry.ts';
 
 /** It exceeds the resolution of the files' times, so that a later edit always has a later time. */
 const quietMs = 1000;
@@ -20,9 +21,10 @@ export const afterStopSteps: StepTable<{
       // The service is down meanwhile, so the usual case loads as little as it can.
       const { syncSteps } = await import('./sync.ts');
       const pair = runningPair(context, [context.node, peer], 'files');
-      return pair
-        .on(deciderOf(pair.nodes), syncSteps)
-        .run({ choices: [], quietMs, isCommand: false, cause: { kind: 'afterStop', node: context.node, unit } });
+      const cause = { kind: 'afterStop', node: context.node, unit } as const;
+      return inHurry(pair, () =>
+        pair.on(deciderOf(pair.nodes), syncSteps).run({ choices: [], quietMs, isCommand: false, cause }),
+      );
     },
   }),
 };

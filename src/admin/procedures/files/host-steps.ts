@@ -5,6 +5,7 @@ import { type Contents, digestOfEntries, readTree, type Tree } from '../../../io
 import * as records from '../../../io/kept-files/records.ts';
 import { digestOf, Obstacle } from '../../../io/kept-files/walk.ts';
 import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
+import { isRunning } from '../../../readiness/units/unit.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { forgetPatch, type Inspection, inspect, inspectWhenQuiet, problemOf, type QuietRequest } from './inspect.ts';
 import { type Delivery, install, requireAdded, requireAllowed } from './install.ts';
@@ -141,13 +142,14 @@ async function reloadAll(context: NodeContext): Promise<unknown[]> {
 }
 
 async function reloadAndWatch(context: NodeContext, isBackground?: boolean): Promise<void> {
+  const users = isBackground ? await showUnits(records.readState(context).unloaded).catch(() => []) : [];
   const errors = await reloadAll(context);
   const { trial } = records.readState(context);
-  const failure = trial && (await watchServices(context, trial, isBackground));
+  const failure = trial && (await watchServices(context, trial, users.some(isRunning)));
   if (trial && failure && (await withWholeFiles(context, () => takeBack(context, trial, failure)))) {
     await reloadAll(context);
     const hasRecovered =
-      (await watchServices(context, trial)) === undefined &&
+      (await watchServices(context, trial).catch(() => failure)) === undefined &&
       (await workingServices(context)).length >= trial.services.length;
     throw new Obstacle('kept-files-taken-back', { ...failure, hasRecovered });
   }
@@ -186,6 +188,7 @@ export const hostSteps: StepTable<HostSteps> = {
         return install(context, version, deliveries, contents, {
           services: working.map(({ key }) => key),
           strict,
+          before: working.map(({ key, unit, failCount }) => ({ key, unit, failCount })),
           beforeStartOf,
         });
       }),

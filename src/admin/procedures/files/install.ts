@@ -19,6 +19,7 @@ import {
   pathsOf,
   readSets,
   readState,
+  type Trial,
 } from '../../../io/kept-files/records.ts';
 import { Obstacle, shownName } from '../../../io/kept-files/walk.ts';
 import { TreeWriter } from '../../../io/kept-files/write-tree.ts';
@@ -46,6 +47,7 @@ interface InstallOptions {
   /** The keys of the resources that must still work after the reload. */
   readonly services?: readonly string[];
   readonly strict?: readonly string[];
+  readonly before?: Trial['before'];
   /** Files that have just served need no test, which a failing service could prevent. */
   readonly isUntested?: boolean;
   /** The copy is meant for the start of this unit, and must not change the files under it. */
@@ -73,7 +75,7 @@ export async function install(
   version: string,
   deliveries: readonly Delivery[],
   contents: Contents,
-  { services = [], strict = [], isUntested = false, beforeStartOf }: InstallOptions = {},
+  { services = [], strict = [], before = [], isUntested = false, beforeStartOf }: InstallOptions = {},
 ): Promise<void> {
   const paths = deliveries.map(({ path }) => path);
   const sets = requireAdded(context, paths);
@@ -88,7 +90,7 @@ export async function install(
     throw error;
   });
   try {
-    const [unit] = beforeStartOf === undefined ? [] : await showUnits([beforeStartOf]);
+    const [unit] = beforeStartOf === undefined || host === undefined ? [] : await showUnits([beforeStartOf]);
     if (unit && !/^(inactive|failed)$/.test(propertyOf(unit, 'ActiveState'))) throw new Obstacle('kept-files-busy', {});
     for (const [at, { path, parents }] of deliveries.entries()) {
       const writer = new TreeWriter(path, contents);
@@ -112,7 +114,7 @@ export async function install(
       ...store.withAgreed(state, Object.fromEntries(agreed)),
       versions: store.withVersion(state, { name: version, paths }),
       unloaded: [...new Set([...state.unloaded, ...units, ...readers.map(({ unit }) => unit.name)])],
-      trial: services.length === 0 ? undefined : { version, paths: tried, services, strict },
+      trial: services.length === 0 ? undefined : { version, paths: tried, services, strict, before },
     }));
   } finally {
     store.endCopy(context);

@@ -24,6 +24,7 @@ import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { type Both, onBoth, type RunningPair, runningPair } from '../runner/running-pair.ts';
 import { checkOnline } from '../runner/wait.ts';
+import { inHurry } from './hurry.ts';
 import type { Inspection, Readable } from './inspect.ts';
 import { filesOn } from './parcels.ts';
 import { versionName, withLock } from './store.ts';
@@ -380,7 +381,9 @@ export async function syncNow(
   const decider = deciderOf(pair.nodes);
   const request = { choices, quietMs: commandQuietMs, isCommand: true, cause: { kind } };
   const attempt = (): Promise<Result<Setback[]>> =>
-    decider === pair.nodes[0] ? syncHere(pair, request) : pair.on(decider, syncSteps).run(request);
+    inHurry(pair, () =>
+      decider === pair.nodes[0] ? syncHere(pair, request) : pair.on(decider, syncSteps).run(request),
+    );
   const isTransient = ({ problem }: Setback): boolean => /^kept-files-(busy|changing)$/.test(problem.code);
   let setbacks = await attempt();
   // A host that has just booted is still starting its services.

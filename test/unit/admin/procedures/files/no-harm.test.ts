@@ -1,9 +1,11 @@
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterStopSteps } from '../../../../../src/admin/procedures/files/after-stop.ts';
 import { keepFiles, syncFiles } from '../../../../../src/admin/procedures/files/choose.ts';
 import { copyForPatch } from '../../../../../src/admin/procedures/files/lifecycle.ts';
 import { filesOn } from '../../../../../src/admin/procedures/files/parcels.ts';
+import { changeState } from '../../../../../src/admin/procedures/files/store.ts';
 import { syncHere, syncNow } from '../../../../../src/admin/procedures/files/sync.ts';
 import { taskRecordsIn } from '../../../../../src/admin/procedures/runner/task-record.ts';
 import { driftOf } from '../../../../../src/core/kept-files/direction.ts';
@@ -25,6 +27,11 @@ const newWorld = () => ({
   hasMoved: false,
   requests: 0,
   stopsAfter: Number.POSITIVE_INFINITY,
+  /** These requests get no answer. */
+  isLost: (_request: number) => false,
+  stopFailures: 0,
+  hasSystemd: true,
+  uptime: 1000,
   failures: 0,
   onFailure: () => {},
 });
@@ -34,23 +41,35 @@ let world = newWorld();
 vi.mock('node:timers/promises', () => ({
   setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, Math.min(ms, 30))),
 }));
+vi.mock('node:os', async (original) => ({ ...(await original<object>()), uptime: () => world.uptime }));
 // Only the host whose step is running has its files at the common place.
 vi.mock('../../../../../src/readiness/host/file-systems.ts', () => ({
   spaceTrouble: () => (world.isFull && !fs.existsSync(hosts.path('node2', '')) ? ['is full', ''] : undefined),
 }));
 vi.mock('../../../../../src/readiness/unit-properties.ts', async (original) => ({
   ...(await original<object>()),
-  showUnits: async (units: string[]) => units.map((unit) => ({ unit })),
-  propertyOf: ({ unit }: { unit: string }) =>
-    (unit === 'web.service' ? world.hasMoved : world.isCommandRunning) ? 'activating' : 'inactive',
+  async showUnits(units: string[]) {
+    if (!world.hasSystemd && units.length > 0) throw new Error('systemd does not answer');
+    return units.map((unit) => ({ unit }));
+  },
+  propertyOf({ unit }: { unit: string }) {
+    if (unit === 'running.service') return 'active';
+    return (unit === 'web.service' ? world.hasMoved : world.isCommandRunning) ? 'activating' : 'inactive';
+  },
+}));
+vi.mock('../../../../../src/admin/procedures/files/services.ts', async (original) => ({
+  ...(await original<object>()),
+  surveyServices: async () => (world.hasSystemd ? { services: [], isOnClusterMount: () => false } : undefined),
 }));
 // The service runs on node1, and its request fails while the file `bad` exists there.
 vi.mock('../../../../../src/client/connection.ts', () => ({
   async ask(_: string, verb: string) {
     if (!world.isServing) return { ok: false, problem: { code: 'daemon-not-running', fields: {} } };
-    const resources = [{ key: 'web', on: { node1: { state: 'running' } } }];
+    const failCount = 1 + (world.requests > world.stopsAfter ? world.stopFailures : 0);
+    const resources = [{ key: 'web', on: { node1: { state: 'running', failCount } } }];
     if (verb !== 'askAsClient') return { ok: true, value: { cluster: { resources } } };
     if (++world.requests > world.stopsAfter) return { ok: true, value: { health: [] } };
+    if (world.isLost(world.requests)) return { ok: false, problem: { code: 'daemon-not-running', fields: {} } };
     const isLate = fs.existsSync(join(hosts.site, 'late')) && world.requests > 10;
     const isBad = fs.existsSync(join(hosts.site, 'bad')) || isLate || world.requests === world.stopsAfter;
     const refusal = fs.existsSync(join(hosts.site, 'deny')) ? { cause: 'the HTTP status is 403' } : undefined;
@@ -198,6 +217,13 @@ describe('a procedure', () => {
     expect(hosts.read('node2')).toEqual({ ...first, ...own });
   });
 
+  it('lets the files follow a service on hosts without systemd', async () => {
+    world.hasSystemd = false;
+    hosts.write('node1', { 'site/key': 'key 2' });
+    await copyAfterStop();
+    expectBoth({ ...first, 'site/key': 'key 2' });
+  });
+
   it.each([
     ['patched', 'b 2'],
     ['in conflict', 'b 1'],
@@ -256,8 +282,13 @@ it.each([
 });
 
 describe('a copy to the serving host', () => {
+  const setReader = (unit: string): void => changeState(hosts.context('node1'), () => ({ unloaded: [unit] }));
+
   beforeEach(() => {
     world.isServing = true;
+    // A minute has passed since the paths were added.
+    world.uptime += 60;
+    setReader('running.service');
   });
 
   it.each([{}, { 'site/own': 'own' }])('is taken back if the request fails, until it changes (%j)', async (own) => {
@@ -316,6 +347,56 @@ describe('a copy to the serving host', () => {
     hosts.write('node2', { [`site/${name}`]: name });
     expect(await hosts.sync()).toEqual(['taken-back node1']);
     expect(hosts.read('node1')).toEqual(first);
+  });
+
+  it('says that a tolerated status is new', async () => {
+    hosts.write('node2', { 'site/deny': 'deny' });
+    await hosts.sync();
+    expect(readTroubles(hosts.context('node1'))[0]!.text).toContain('403, which the service did not return before.');
+  });
+
+  it('is taken back if the cluster stops the service after a later failure', async () => {
+    Object.assign(world, { stopsAfter: 5.5, stopFailures: 1 });
+    hosts.write('node2', { 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual(['taken-back node1']);
+    expect(hosts.read('node1')).toEqual(first);
+  });
+
+  it('is watched further after a question without an answer', async () => {
+    world.isLost = (request) => request === 6;
+    hosts.write('node2', { 'site/late': 'late' });
+    expect(await hosts.sync()).toEqual(['taken-back node1']);
+  });
+
+  it('is judged by the next run if the daemon stays silent', async () => {
+    world.isLost = (request) => request > 1;
+    hosts.write('node2', { 'site/bad': 'bad' });
+    expect(await hosts.sync()).toEqual(['busy node1']);
+    world.isLost = () => false;
+    expect(await hosts.sync()).toEqual(['taken-back node1']);
+    expect(hosts.read('node1')).toEqual(first);
+  });
+
+  it.each([
+    ['no unit that uses the paths runs there', async () => setReader('stopped.service')],
+    [
+      'a move or a command waits',
+      () => syncNow(hosts.pair, [], [], 'beforeMove').then(() => setReader('running.service')),
+    ],
+  ])('is watched only briefly if %s', async (_, arrange) => {
+    await arrange();
+    hosts.write('node2', { 'site/key': 'key 2' });
+    expect([await hosts.sync(), world.requests]).toEqual([[], 4]);
+  });
+
+  it('is watched only briefly if a copy after a stop waits', async () => {
+    const context = hosts.context('node1');
+    // The common place is empty between steps, which counts as a change. The peer decides, and does not answer.
+    world.isServing = false;
+    await afterStopSteps.on(context).copy({ peer: 'node0', unit: 'web.service' });
+    world.isServing = true;
+    hosts.write('node2', { 'site/key': 'key 2' });
+    expect([await hosts.sync(), world.requests]).toEqual([[], 4]);
   });
 
   it('may deny the request if a command has chosen it, and later copies may do so too', async () => {
