@@ -189,7 +189,7 @@ function fencingSettings(
   return {
     ...(isRequested ? {} : { isWitnessOnly: true }),
     devices: (fencing?.devices ?? []).map((device) => {
-      const { name, type, timeoutMs } = device;
+      const { name, type, timeoutMs, skipsSilentDevices } = device;
       const agentTimeoutMs = sbdAgentTimeoutMs(device);
       const isNew = before !== undefined && !before.some((known) => isDeepStrictEqual(known, device));
       const cutsOnlyStorage = (device.parts ?? [device]).every(
@@ -199,6 +199,7 @@ function fencingSettings(
         name,
         type,
         ...(cutsOnlyStorage ? { cutsOnlyStorage } : {}),
+        ...(skipsSilentDevices ? { skipsSilentDevices } : {}),
         ...(isNew ? { isNew } : {}),
         ...(agentTimeoutMs === undefined ? {} : { agentTimeoutMs }),
         ...(timeoutMs === undefined ? {} : { timeoutMs }),

@@ -11,7 +11,7 @@
 import { compilePosixPattern } from '../core/base/posix-pattern.ts';
 import { nodeName } from '../core/base/types.ts';
 import type { Cib, FencingLevel, Primitive, RuleExpression } from '../core/cib/model.ts';
-import { infinity, parseDurationMs } from '../core/cib/values.ts';
+import { infinity, parseBoolean, parseDurationMs } from '../core/cib/values.ts';
 import {
   type FenceDevice,
   type FenceParameters,
@@ -246,8 +246,8 @@ function usableDeviceFor(
   const monitor = readOperations(operations, cibReader, agent).find(
     ({ name, enabled, intervalMs }) => name === 'monitor' && enabled && intervalMs > 0,
   );
-  const provides =
-    cibReader.pairs([...primitive.meta, ...(template?.meta ?? [])]).get('provides') ?? values['provides'];
+  const meta = cibReader.pairs([...primitive.meta, ...(template?.meta ?? [])]);
+  const provides = meta.get('provides') ?? values['provides'];
   return {
     device: {
       name: primitive.id,
@@ -257,6 +257,7 @@ function usableDeviceFor(
       pair: { self, peer },
       ...(timeoutMs === undefined ? {} : { timeoutMs }),
       ...(provides?.toLowerCase() === 'unfencing' ? { providesUnfencing: true as const } : {}),
+      ...(parseBoolean(meta.get('skip-silent-devices')) ? { skipsSilentDevices: true as const } : {}),
     },
     delayMs: delayFor(values['pcmk_delay_base'], peer),
     delayMaxMs: parseDurationMs(values['pcmk_delay_max']) ?? 0,

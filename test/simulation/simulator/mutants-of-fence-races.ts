@@ -24,6 +24,20 @@ const mutants: readonly Mutant[] = [
     test: firstDeviceTest,
   },
   {
+    name: 'a device that watches an unused outlet goes first',
+    file: `${folder}/first-device.ts`,
+    find: 'fencing.reportedOn?.has(name) === true',
+    replace: 'true',
+    test: firstDeviceTest,
+  },
+  {
+    name: 'any device that answers goes first',
+    file: `${folder}/first-device.ts`,
+    find: 'skipping.includes(name) && ',
+    replace: '',
+    test: firstDeviceTest,
+  },
+  {
     name: 'the first device is the only one that is tried',
     file: `${folder}/workflow.ts`,
     find: '(fencing.attempts + (fencing.firstDevice ?? 0))',

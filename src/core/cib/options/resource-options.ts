@@ -158,6 +158,14 @@ export const resourceOptions: readonly OptionDefinition[] = [
       'With the value unfencing, the fence device cuts off storage, and each node unfences itself with it before it runs resources.',
   },
   {
+    name: 'skip-silent-devices',
+    mark: honoured,
+    type: 'boolean',
+    default: 'false',
+    description:
+      'Whether this fence device is tried first if the devices before it do not answer a status query. Only Pairbeat has this attribute.',
+  },
+  {
     name: 'description',
     mark: notNeeded('It is a note for people, and is kept in the configuration.'),
     type: 'text',

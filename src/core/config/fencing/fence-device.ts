@@ -29,6 +29,8 @@ export interface FenceDevice {
   readonly parts?: readonly FenceDevice[];
   /** `provides=unfencing` in the CIB: the device fences storage, whatever its agent declares. */
   readonly providesUnfencing?: true;
+  /** `skip-silent-devices=true` in the CIB. */
+  readonly skipsSilentDevices?: true;
 }
 
 /**

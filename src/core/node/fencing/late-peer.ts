@@ -12,7 +12,7 @@
 import { usPerSecond } from '../../base/types.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { isFencingSuspended } from './maintenance.ts';
-import { askPower, knowsPower, trustedDevices } from './power.ts';
+import { askPower, knowsPower, skippingDevices, trustedDevices } from './power.ts';
 import { delayBeforeFirstAttemptMs } from './precedence.ts';
 import type { FencePower } from './settings.ts';
 import { asksAboutLivePeer } from './wrong-outlet.ts';
@@ -33,8 +33,8 @@ export function askAboutLatePeer(state: NodeState): void {
   if (stageOf(state) !== 'member' || peer.presence !== 'up' || !needsProof(state) || isFencingSuspended(state)) return;
   // With a witness, the vote decides which node fences, and there is no delay.
   const hasDelay = state.lease === undefined && delayBeforeFirstAttemptMs(state) > 0;
-  // Among several devices, the answers also decide which one begins (first-device.ts).
-  if (!hasDelay && trustedDevices(state).length < 2) return;
+  // The answers may also decide which device begins (first-device.ts).
+  if (!hasDelay && skippingDevices(state).length === 0) return;
   if (fencing.lateQuery !== undefined && nowUs < fencing.lateQuery.askedUs + pauseUs) return;
   fencing.lateQuery = { askedUs: nowUs, peerHeardUs: peer.lastHeardUs, answers: new Map() };
   askPower(state);

@@ -87,6 +87,13 @@ export function hasPowerAgain({ fencing }: NodeState): boolean {
   return proof !== undefined && power?.is === 'on' && power.repliedUs > proof.confirmedUs;
 }
 
+/** Returns the trusted devices that may begin a fencing in place of an earlier one. */
+export function skippingDevices(state: NodeState): string[] {
+  const settings = state.options.fencing?.devices ?? [];
+  const skips = (name: string): boolean => settings.some((one) => one.name === name && one.skipsSilentDevices);
+  return trustedDevices(state).slice(1).filter(skips);
+}
+
 /** Stores a device's reply as the last known power state, and as its answer to a `confirm-off` or about a late peer. */
 export function powerAnswered(state: NodeState, device: string, answer: FencePower): void {
   const { fencing } = state;

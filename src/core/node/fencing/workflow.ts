@@ -385,7 +385,8 @@ function settleWaiting(state: NodeState): void {
   if (fencing.attempts === 0) {
     const first = firstDeviceOf(state);
     if ('untilUs' in first) return void arm(state.timers, 'fencing', first.untilUs);
-    fencing.firstDevice = first.index;
+    // The replay of an earlier release's journal must not gain a field.
+    if (first.index !== (fencing.firstDevice ?? 0)) fencing.firstDevice = first.index;
   }
   if (beginToAct(state, 'device')) startAttempt(state);
 }

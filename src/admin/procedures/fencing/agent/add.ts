@@ -1,5 +1,6 @@
 /** `pairbeat add fencing AGENT`: resets each node through a stock agent, and only then configures the devices. */
 import { failure, type Result, success } from '../../../../core/base/result.ts';
+import { toNvSets } from '../../../../core/migration/attribute-sets.ts';
 import { inOrder } from '../../runner/run-procedure.ts';
 import { onBoth, peerOf, type RunningPair } from '../../runner/running-pair.ts';
 import type { Notes, Summary, Task, TaskContext, TaskStep } from '../../runner/task.ts';
@@ -39,7 +40,11 @@ function commit(plan: AgentPlan, pair: RunningPair, notes: Notes): Promise<Resul
   const devices = plan.targets
     .toReversed()
     .flatMap(({ node, supplies, proof }) =>
-      supplies.map((values, at) => devicePrimitive(agentIdsOf(node)[at]!, plan.agent, { ...values, ...delay }, proof)),
+      supplies.map((values, at) => ({
+        ...devicePrimitive(agentIdsOf(node)[at]!, plan.agent, { ...values, ...delay }, proof),
+        // The reset has proved the outlet, and the delay leaves time to wait for the BMC's answer.
+        meta: toNvSets({ 'skip-silent-devices': 'true' }),
+      })),
     );
   const setup = { ...plan.former, devices, enabled: 'true', whenReady: plan.former.whenReady && 'false' };
   return pair.changeCib((cib) => withSetup(cib, pair.nodes, setup, agentIdsOf));

@@ -7,15 +7,20 @@ const delayMs = 4000;
 const deadtimeMs = 300;
 const switchMs = 500;
 /** The time of an answer. A `failing` device answers with an error, and a `dead` one not at all. */
-const answerMs = { quick: 20, slow: 1000, slower: 6000, failing: 20, dead: fencing.timeoutMs } as const;
+const answerMs = { quick: 20, slow: 700, slower: 6000, failing: 20, dead: fencing.timeoutMs } as const;
 type Manner = keyof typeof answerMs;
 const manners = Object.keys(answerMs) as Manner[];
 const works = (manner: Manner): boolean => manner !== 'failing' && manner !== 'dead';
 const combinations = manners.flatMap((bmc) => manners.map((strip) => [bmc, strip] as const));
 
+const [bmcDevice, stripDevice] = [
+  { name: 'bmc', type: 'fence_bmc' },
+  { name: 'strip', type: 'fence_strip' },
+];
+
 /** node1 runs the resources. The strip reports ON, as it does when the cord is pulled at the host. */
 function pairOf(bmc: Manner, strip: Manner, changes = {}): { pair: Pair; attempts: { text: string; atMs: number }[] } {
-  const devices = ['bmc', 'strip'].map((name) => ({ name, type: `fence_${name}` }));
+  const devices = [bmcDevice, { ...stripDevice, skipsSilentDevices: true as const }];
   const pair = pairWith({ devices, delayMs, ...changes });
   const mannerOf = (device: string): Manner => (device === 'bmc' ? bmc : strip);
   const attempts: { text: string; atMs: number }[] = [];
@@ -41,7 +46,7 @@ it.each(combinations)('with a %s BMC and a %s strip, begins in time with a devic
     const { pair, attempts } = pairOf(bmc, strip);
     pair.crash(lost).run(dueMs + 3000);
     const answeredMs = [bmc, strip].map((manner) => (works(manner) ? answerMs[manner] : Infinity));
-    const choiceMs = Math.max(dueMs + 100, Math.min(...answeredMs, delayMs / 2));
+    const choiceMs = Math.max(dueMs, delayMs / 4) + 100;
     const expected = answeredMs[0]! > choiceMs && answeredMs[1]! <= choiceMs ? 'strip' : 'bmc';
     expect(attempts[0]?.text).toBe(`${survivor} ${expected}`);
     expect(attempts[0]?.atMs).toBeLessThan(deadtimeMs + choiceMs + 100);
@@ -56,7 +61,7 @@ it.each(combinations)('with a %s BMC and a %s strip, keeps the lead of the activ
   const [first = Infinity, second = 0] = ['node1', 'node2'].map(
     (node) => attempts.find(({ text }) => text.startsWith(node))?.atMs,
   );
-  expect(second - first).toBeGreaterThan(delayMs / 2 - 100);
+  expect(second - first).toBeGreaterThan(0.75 * delayMs - 100);
 });
 
 it('gives a slow BMC its turn if the strip answers but does not switch', () => {
@@ -77,10 +82,23 @@ it('waits for no answer if the delays are fixed', () => {
   expect(attempts).toHaveLength(1);
 });
 
-it('does not prefer a device that has reported the running peer as off', () => {
-  const { pair, attempts } = pairOf('slow', 'quick');
-  pair.members.node1.engine.node.fencing.wrongOutlets = new Set(['strip']);
+it('does not prefer a device that has never reported the peer as on', () => {
+  const { pair, attempts } = pairOf('dead', 'quick');
+  pair.members.node1.engine.node.fencing.reportedOn?.clear();
   pair.power = () => 'off';
+  pair.crash('node2').run(3000);
+  expect(attempts[0]?.text).toBe('node1 bmc');
+});
+
+it('keeps the order of other devices, and waits for none of their answers', () => {
+  const { pair, attempts } = pairOf('dead', 'quick', { devices: [bmcDevice, stripDevice] });
+  pair.crash('node2').run(deadtimeMs + 200);
+  expect(attempts.map(({ text }) => text)).toEqual(['node1 bmc']);
+});
+
+it('does not let a device without the attribute skip one beside a device that has it', () => {
+  const devices = [bmcDevice, stripDevice, { name: 'plug', type: 'fence_plug', skipsSilentDevices: true }];
+  const { pair, attempts } = pairOf('dead', 'quick', { devices });
   pair.crash('node2').run(3000);
   expect(attempts[0]?.text).toBe('node1 bmc');
 });
