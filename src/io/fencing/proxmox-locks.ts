@@ -11,6 +11,8 @@ import { type AgentInput, type Guest, passwordScriptOf, readGuests } from './pro
 const pollMs = 1000;
 /** A power-off is safe without the reading, so it waits no longer for it. */
 const readBeforeOffMs = 5000;
+/** The power-on after a fencing is requested only once, so one failed reading must not end it. */
+const readingsBeforeOn = 3;
 const cancelCheckMs = 100;
 
 /** Returns why a fencing cannot switch this guest, with the remedy. */
@@ -62,12 +64,14 @@ export async function callProxmoxAgent(
 async function refusal(input: AgentInput, action: string, run: FenceRun): Promise<ProcessResult | undefined> {
   const [isOn, isOff] = [/^(on|enable)$/.test(action), /^(off|disable)$/.test(action)];
   let obstacle: string | undefined;
-  for (;;) {
+  for (let count = 1; ; count += 1) {
     const guests = await tryReading(input, run, isOff ? readBeforeOffMs : run.remainingMs(), !isOn);
     if (typeof guests === 'string') {
       // A reading that ran out of time leaves the previous one standing.
       if (obstacle !== undefined && run.remainingMs() < pollMs) return ended(1, obstacle);
-      return isOff ? undefined : ended(1, guests);
+      if (!isOn || count >= readingsBeforeOn || run.isEnded()) return isOff ? undefined : ended(1, guests);
+      await delay(pollMs);
+      continue;
     }
     const blocked = guests.find((guest) => obstacleOf(guest) !== undefined && (!isOn || guest.hasSavedMemory));
     if (blocked === undefined) return undefined;

@@ -131,6 +131,12 @@ it('powers off a guest that cannot be read, but confirms nothing, and fails the 
   expect(bench.lines('actions')).toEqual(['monitor', 'off', 'status']);
 });
 
+it('powers a guest on although the first reading fails', async () => {
+  const { ask, server } = await guest(false, {});
+  server.prependOnceListener('request', ({ socket }) => socket.destroy());
+  expect(await ask({ switchOn: true })).toMatchObject({ ok: true });
+});
+
 it('keeps fencing with a password that only a shell can get, but starts nothing', async () => {
   const { bench, ask } = await guest(true, {}, { password_script: 'cat /a | head -1' });
   expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed' });
