@@ -90,20 +90,21 @@ function steps(plan: FencingPlan, context: TaskContext): TaskStep[] {
   ];
 }
 
-function limitsOf({ kind, targets, hasWitness, hasSecondLevel }: FencingPlan): string {
+/** The result leaves this out, because it has the status's line about the same loss. */
+function lossOf({ kind, hasWitness, hasSecondLevel }: FencingPlan): string {
   const loss = isHypervisor(kind)
     ? 'A hypervisor that has failed, or that the peer cannot reach, cannot confirm that its guest is off.'
     : 'A BMC that loses its power or its network together with its host cannot confirm that the host is off.';
+  if (hasSecondLevel) return `${loss} The second level is then used.`;
+  if (hasWitness) return `${loss} The witness covers that case if both nodes have a watchdog.`;
+  return `${loss} The peer then takes nothing over until you run "pairbeat confirm-off". To survive that, run "pairbeat add witness".`;
+}
+
+function furtherLimitsOf({ kind, targets }: FencingPlan): string[] {
   const [address, otherAddress] = targets.map(({ access }) => addressOf(access));
   const [host, otherHost] = targets.map(({ access, machine }) => machine.hypervisor ?? addressOf(access));
   const isShared = isHypervisor(kind) && host === otherHost;
   return [
-    loss,
-    hasSecondLevel
-      ? 'The second level is then used.'
-      : hasWitness
-        ? 'The witness covers that case if both nodes have a watchdog.'
-        : 'The peer then takes nothing over until you run "pairbeat confirm-off". To survive that, add a witness with watchdogs: "pairbeat add witness".',
     ...(isShared ? ['Both nodes run on one hypervisor, so its failure ends both.'] : []),
     ...(kind === 'proxmox' && !isShared && address === otherAddress
       ? [`Both devices fail while ${address} is down. With NODE=ADDRESS, each can use another host.`]
@@ -111,8 +112,10 @@ function limitsOf({ kind, targets, hasWitness, hasSecondLevel }: FencingPlan): s
     ...(kind === 'libvirt'
       ? ['A guest that moves to another hypervisor is unprotected until you repeat this command.']
       : []),
-  ].join(' ');
+  ];
 }
+
+const limitsOf = (plan: FencingPlan): string => [lossOf(plan), ...furtherLimitsOf(plan)].join(' ');
 
 const isProvedBy = (plan: FencingPlan): boolean => plan.targets.every((target) => wasProved(plan, target));
 
@@ -181,7 +184,7 @@ export const addFencing: Task<FencingRequest, FencingPlan> = {
         ...protection.lines,
         proof,
         `In a split, the node with fewer resources waits ${delay} s before it fences.`,
-        limitsOf(plan),
+        ...furtherLimitsOf(plan),
       ],
       data: { ...protection.data, proved, delaySeconds: delay },
     };

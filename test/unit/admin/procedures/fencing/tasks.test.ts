@@ -139,7 +139,8 @@ const withResource = (xml: string): Cib => cibOf(printCib(world.cib).replace('</
 it('turns fencing on without a reset, with a delay longer than three requests, and says what is unproved', async () => {
   const result = await add(false);
   expect(result).toMatchObject({ value: { outcome: 'done', data: { proved: false, delaySeconds: 10 } } });
-  expect(JSON.stringify(result)).toMatch(/Not proved.*witness/);
+  expect(JSON.stringify(result)).toMatch(/Not proved/);
+  expect(world.runs.lines.join(' ')).toContain('pairbeat add witness');
   expect(readSetup(world.cib, nodes)).toMatchObject({
     value: { enabled: 'true', whenReady: 'false', devices: [{}, {}] },
   });
