@@ -21,7 +21,7 @@ export const maskedValue = '******';
 const keyWord =
   'key(?<!(?:ocf_res|notify_|(?<![a-z])(?:sort|partition|shard|foreign|lookup)[_-]?)key)(?!(?:board|map|space|word)s?(?![a-z]))';
 const secretWords = `pass(?!ive(?![a-z]))|pwd|secret|token|cred|community|${keyWord}|psk|webhook`;
-const secretName = new RegExp(`${secretWords}|pin$|(?:^|[_-])pw$`, 'i');
+const secretName = new RegExp(`${secretWords}|pin$|(?:^|[_-])pw$|^hexadecimal_kg$`, 'i');
 
 /** Returns whether the value of a parameter, attribute or property of this name is a secret. */
 export const isSecretName = (name: string | undefined): boolean => name !== undefined && secretName.test(name);

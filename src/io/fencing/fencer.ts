@@ -181,7 +181,7 @@ export function createFencer(system: FencerSystem): Fencer {
     // `agent` is a `fence_*` program, and `plugin` a compiled plugin of cluster-glue. The rest are its `external/`
     // scripts.
     if (device.kind === 'agent')
-      return { device, adapter: createFenceAgent(withStoredSecrets(device), file, isOneOfSeveral) };
+      return { device, adapter: createFenceAgent(withStoredSecrets(device, system.haDir()), file, isOneOfSeveral) };
     if (device.kind === 'plugin') return { device, adapter: createStonithPlugin(device, file, system.secretsDir) };
     // These scripts log by calling `ha_log.sh`, so a replacement for it is put in their PATH.
     installTools(system.toolsDir());

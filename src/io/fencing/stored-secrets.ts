@@ -4,14 +4,15 @@ import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 
 export const referenceTo = (file: string): string => `file:${file}`;
 
-const reference = /^file:((?:\/[\w.-]+)+\/fencing\/[\da-f]{8}\/\w[\w.-]*\/\w+)$/;
+const reference = /^file:(.+)(\/fencing\/[\da-f]{8}\/\w[\w.-]*\/\w+)$/;
 
 /** Throws if a file cannot be read, so that the device fails without a wrong login. */
-export function withStoredSecrets(device: FenceDevice): FenceDevice {
+export function withStoredSecrets(device: FenceDevice, haDir: string): FenceDevice {
   if (device.parameters.form !== 'named') return device;
   const values = Object.entries(device.parameters.values).map(([name, value]) => {
-    const file = reference.exec(value)?.[1];
-    return [name, file === undefined ? value : readFileSync(file, 'utf8').split('\n')[0]];
+    // Another user may control any other folder.
+    const [, folder, rest] = reference.exec(value) ?? [];
+    return [name, folder === haDir ? readFileSync(`${folder}${rest}`, 'utf8').split('\n')[0] : value];
   });
   return { ...device, parameters: { form: 'named', values: Object.fromEntries(values) } };
 }

@@ -22,6 +22,8 @@ export interface ResetTest {
   readonly isOutlet?: true;
   restart(notes: Notes): Promise<Result<unknown>>;
   isOff?(): Promise<Result<boolean>>;
+  /** For a `restart` of two requests, which can be interrupted between them. */
+  switchOn?(): Promise<unknown>;
 }
 
 interface Facts {
@@ -50,6 +52,7 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
   const fields = { node, peer: issuer, machine: test.label };
   const order = (action: 'reset' | 'on'): ReturnType<typeof ask<'fence'>> =>
     ask(pair.directories.runDir, 'fence', { node, action }, { timeoutMs: 300_000 });
+  const switchOn = how === 'fence' ? () => order('on') : test.switchOn;
 
   async function readFacts(): Promise<Result<Facts>> {
     const online = await checkOnline(pair);
@@ -66,10 +69,10 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
     let dueMs = performance.now() + firstWaitMs;
     return waitFor(context, bootWaitMs, async () => {
       const facts = await readFacts();
-      if (facts.ok || how !== 'fence' || node === here || performance.now() < dueMs) return facts;
+      if (facts.ok || switchOn === undefined || node === here || performance.now() < dueMs) return facts;
       const isOff = await test.isOff?.();
       if (isOff?.ok && isOff.value) onFoundOff();
-      await order('on');
+      await switchOn();
       dueMs = performance.now() + powerOnIntervalMs;
       return facts;
     });

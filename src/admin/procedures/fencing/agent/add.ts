@@ -37,15 +37,13 @@ const checkDevices = ({ targets }: AgentPlan, pair: RunningPair): Promise<Result
 
 function commit(plan: AgentPlan, pair: RunningPair, notes: Notes): Promise<Result<unknown>> {
   const delay = { pcmk_delay_max: `${delaySeconds(plan, notes)}s` };
-  const devices = plan.targets
-    .toReversed()
-    .flatMap(({ node, supplies, proof }) =>
-      supplies.map((values, at) => ({
-        ...devicePrimitive(agentIdsOf(node)[at]!, plan.agent, { ...values, ...delay }, proof),
-        // The reset has proved the outlet, and the delay leaves time to wait for the BMC's answer.
-        meta: toNvSets({ 'skip-silent-devices': 'true' }),
-      })),
-    );
+  const devices = plan.targets.toReversed().flatMap(({ node, supplies, proof }) =>
+    supplies.map((values, at) => ({
+      ...devicePrimitive(agentIdsOf(node)[at]!, plan.agent, { ...values, ...delay }, proof),
+      // The reset has proved the outlet, and the delay leaves time to wait for the BMC's answer.
+      meta: toNvSets({ 'skip-silent-devices': 'true' }),
+    })),
+  );
   const setup = { ...plan.former, devices, enabled: 'true', whenReady: plan.former.whenReady && 'false' };
   return pair.changeCib((cib) => withSetup(cib, pair.nodes, setup, agentIdsOf));
 }
@@ -69,7 +67,8 @@ function testStep(plan: AgentPlan, target: Target, context: TaskContext): TaskSt
     if (cycled.ok) notes.set(fencingMsNote, String(Math.max(cycled.value, Number(notes.get(fencingMsNote) ?? 0))));
     return cycled;
   }
-  const step = resetStep({ how: 'restart', node, label: labelOf(target), isOutlet: true, restart }, context);
+  const switchOn = (): Promise<unknown> => pair.on(peerOf(pair, node), agentSteps).switchOn(target);
+  const step = resetStep({ how: 'restart', node, label: labelOf(target), isOutlet: true, restart, switchOn }, context);
   return {
     ...step,
     async perform(notes) {

@@ -29,6 +29,7 @@ export interface AgentSteps {
   readonly holds: NodeStep<Secrets, boolean>;
   /** Switches the peer off and on, and returns the time until it was confirmed off. */
   readonly cycle: NodeStep<Feed, number>;
+  readonly switchOn: NodeStep<Feed>;
   /** Runs on the target of `cycle`. If it survives, the peer may have switched itself off, and cannot undo that. */
   readonly restore: NodeStep<Feed & { readonly id: string }>;
 }
@@ -52,7 +53,7 @@ function stepsOn({ node: self, haDir, runDir }: NodeContext): AgentSteps {
   const partsOf = ({ agent: type, supplies }: Feed): { name: string; adapter: FenceAdapter }[] =>
     supplies.map((values) => {
       const name = outletOf(values);
-      const device = withStoredSecrets({ name, type, kind: 'agent', parameters: { form: 'named', values } });
+      const device = withStoredSecrets({ name, type, kind: 'agent', parameters: { form: 'named', values } }, haDir);
       return { name, adapter: createFenceAgent(device, findFenceProgram(type, haDir) ?? type, true) };
     });
   const filesOf = ({ id, secrets }: Secrets): (readonly [string, string])[] =>
@@ -104,6 +105,7 @@ function stepsOn({ node: self, haDir, runDir }: NodeContext): AgentSteps {
       replaceDurably(restartMarkerIn(runDir), '', 0o600);
       return success(tookMs);
     },
+    switchOn: async (feed) => success(await switchOn(createFenceLevel(partsOf(feed)), feed.node)),
     async restore(feed) {
       const level = createFenceLevel(partsOf(feed));
       for (const untilMs = performance.now() + 2 * timeoutMs; performance.now() < untilMs; await delay(500)) {

@@ -12,8 +12,7 @@ const refusals: readonly (readonly [RegExp, string])[] = [
   [/^(verbose|verbose_level|debug_file|boto3_debug)$/, 'the agent would log its credentials'],
 ];
 
-export const isSecret = (name: string): boolean =>
-  name === 'hexadecimal_kg' || (isSecretName(name) && !/(script|file|path|tlskey)$/.test(name));
+export const isSecret = (name: string): boolean => isSecretName(name) && !/(script|file|path|tlskey)$/.test(name);
 
 const spelling = (name: string): string => name.toLowerCase().replaceAll('-', '_');
 

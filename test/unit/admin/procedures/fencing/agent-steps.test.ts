@@ -61,6 +61,14 @@ it("lets the daemon's fencer read the stored secret, and name its file if that i
   expect(await fencer.probe(probe)).toMatchObject({ ok: false, detail: expect.stringContaining('node2/token') });
 });
 
+it('reads no secret outside the folder of the configuration', async () => {
+  const foreign = join(haDir, 'other/fencing', id, 'node2');
+  mkdirSync(foreign, { recursive: true });
+  writeFileSync(join(foreign, 'token'), 's3cret');
+  const supplies = [{ plug: '1', token: `file:${foreign}/token` }];
+  expect(await steps.examine({ ...feed(), supplies })).toMatchObject({ problem: { code: 'fencing-device-unusable' } });
+});
+
 it('refuses an outlet that is off while its node runs', async () => {
   writeFileSync(join(haDir, 'off2'), '');
   expect(await steps.examine(feed('1', '2'))).toMatchObject({ problem: { code: 'fencing-reported-off' } });

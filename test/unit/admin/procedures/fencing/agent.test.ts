@@ -57,6 +57,7 @@ class World {
   /** The machines on the outlets. */
   wiring: Record<string, string> = { 1: 'node1', 2: 'node2' };
   staysOff = false;
+  losesPowerOn = false;
   off: string | undefined;
   readonly machineIds: Record<string, string> = {};
   readonly cuts: string[] = [];
@@ -88,6 +89,10 @@ class World {
       examine: async () => success(300),
       store: async ({ id, secrets }) => success(void this.stored.set(id, JSON.stringify(secrets))),
       holds: async ({ id, secrets }) => success(this.stored.get(id) === JSON.stringify(secrets)),
+      switchOn: async () => {
+        if (this.losesPowerOn) Object.assign(this, { off: undefined, losesPowerOn: false });
+        return success(undefined);
+      },
       restore: async () => {
         this.#guarded = self;
         return success(undefined);
@@ -97,7 +102,7 @@ class World {
         this.cuts.push(`${hit}${hit === this.active ? ' while active' : ''}`);
         this.seen.push(JSON.stringify([this.cib, this.runs.record]));
         this.#boots.set(hit, (this.#boots.get(hit) ?? 0) + 1);
-        if (this.staysOff || (hit === self && this.#guarded !== node)) this.off = hit;
+        if (this.staysOff || this.losesPowerOn || (hit === self && this.#guarded !== node)) this.off = hit;
         if (hit !== self) this.#sentAt.set(self, ++this.clock);
         return success(4000);
       },
@@ -178,6 +183,17 @@ it('resets the peer and then this host while each is passive, before any device 
     'fence-node1-power': { ip: 'pdu', plug: '1', pcmk_host_list: 'node1', method: 'onoff' },
     'fence-node2-power': { plug: '2', community: expect.stringMatching(/^file:.*\/node2\/community$/) },
   });
+});
+
+it("switches the peer's outlet on again if the first request was lost", async () => {
+  world.losesPowerOn = true;
+  expect(await add()).toMatchObject({ value: { outcome: 'done' } });
+  expect([world.cuts, world.off]).toEqual([['node2', 'node1'], undefined]);
+});
+
+it('lets the proved devices go before a silent BMC', async () => {
+  await add();
+  expect(printCib(world.cib).match(/name="skip-silent-devices" value="true"/g)).toHaveLength(2);
 });
 
 it('keeps a secret out of the CIB, the plan, the result and the record of the task', async () => {
