@@ -67,6 +67,8 @@ remove)
 		rmdir "${file%/*}" 2>/dev/null || true
 	done
 	rm -f /etc/systemd/system/pairbeat-free-units.service
+	rm -f /etc/systemd/system/pairbeat-watchdog.service /etc/systemd/system/heartbeat.service.wants/pairbeat-watchdog.service \
+		/etc/systemd/system.conf.d/zz-pairbeat-watchdog.conf /etc/udev/rules.d/90-pairbeat-watchdog.rules
 	/usr/lib/pairbeat/crm-links remove
 	;;
 *)
