@@ -29,7 +29,7 @@ export const protectionLossMessages: MessageTable = {
   'protection-lost-for-volume': {
     what: 'After the loss of a host, the volume {volume} holds all writes, because nothing can confirm that the host is off.',
     advice:
-      'Turn fencing on with a device for each node ("pairbeat add fencing"), or add a witness with watchdogs ("pairbeat add witness").',
+      'Turn fencing on with a device for each node ("pairbeat add fencing"), or add a witness with watchdogs ("pairbeat add witness" with "--watchdog auto").',
   },
   'change-removes-safeguard': {
     what: '{when} the protection: {safeguard}.',

@@ -91,7 +91,7 @@ export const respawnMessages = {
     what: 'The watchdog {device} cannot be opened: {reason}.',
     meaning: 'This machine is not reset if the daemon hangs. heartbeat runs anyway and tries again every minute.',
     advice:
-      'ENOENT means that the driver is not loaded (modprobe softdog). EBUSY means that another program uses the device (systemd with RuntimeWatchdogSec).',
+      'ENOENT means that the driver is not loaded (modprobe softdog; for /dev/pairbeat-watchdog, repeat "pairbeat add witness"). EBUSY means that another program uses the device (systemd with RuntimeWatchdogSec).',
   },
   'watchdog-timeout': {
     what: 'The timeout of the watchdog {device} could not be set to {seconds} s: {reason}.',
@@ -113,7 +113,7 @@ export const respawnMessages = {
   'watchdog-not-guarding': {
     what: 'The watchdog {subject} does not protect this machine ({reason}).',
     advice:
-      'ENOENT means that the driver is not loaded (modprobe softdog). EBUSY means that another program uses the device (systemd with RuntimeWatchdogSec).',
+      'ENOENT means that the driver is not loaded (modprobe softdog; for /dev/pairbeat-watchdog, repeat "pairbeat add witness"). EBUSY means that another program uses the device (systemd with RuntimeWatchdogSec).',
   },
   'watchdog-will-reset': {
     what: 'The watchdog {subject} is about to reset this machine, because a resource could not be stopped or the peer has asked for it.',

@@ -5,7 +5,8 @@ export const volumeMessages = {
   'volume-needs-fencing': {
     what: 'A volume needs a protected pair, but this one has no fence device, and no witness with watchdogs.',
     meaning: 'After a network failure, both nodes could write to their copies.',
-    advice: 'Run "pairbeat add fencing" first, or see docs/configure/protection.md.',
+    advice:
+      'Run "pairbeat add fencing" first, or "pairbeat add witness" with "--watchdog auto" (docs/configure/protection.md).',
   },
   'volume-needs-software': {
     what: 'A volume needs software that {node} lacks: {missing}.',

@@ -75,7 +75,8 @@ export const witnessSetupMessages: MessageTable = {
   },
   'witness-files-changed': {
     what: 'Somebody else has changed the files in {directory} meanwhile.',
-    advice: 'Check "pairbeat witness status", and run the command again on one node only.',
+    advice:
+      'Check "pairbeat witness status", and run the command again on one node only. If an unfinished "pairbeat add witness" cannot be undone for this reason, run "pairbeat resume --abandon" first.',
   },
   'witness-watchdog-missing': {
     what: '{device} is not a usable watchdog device[: {reason}].',
@@ -90,6 +91,11 @@ export const witnessSetupMessages: MessageTable = {
     what: 'systemd holds the watchdog {device}, whose driver has nowayout set.',
     meaning: 'The host would be reset if systemd released it.',
     advice: 'Set RuntimeWatchdogSec=0 in /etc/systemd/system.conf.d/zz-local.conf, and reboot the host.',
+  },
+  'witness-watchdog-nowayout': {
+    what: 'The driver of the watchdog {device} has nowayout set.',
+    meaning: 'The device cannot be disarmed, so an undo or a stop of the daemon would reset the host.',
+    advice: 'Load the driver with nowayout=0, or give --watchdog another device.',
   },
   'witness-watchdog-overridden': {
     what: 'systemd keeps the watchdog, because another file or the kernel command line sets {setting}.',

@@ -96,12 +96,12 @@ export const witnessMessages: MessageTable = {
   'protection-witness-unenforced': {
     what: 'The witness picks the node that continues, but nothing ends the resources of {other} if it hangs, so they could run on both nodes.',
     advice:
-      '"pairbeat status" on {other} shows why. Repair that, or add a watchdog or a fence device for {other} (docs/configure/witness.md).',
+      '"pairbeat status" on {other} shows why. Repair that, repeat "pairbeat add witness" with "--watchdog auto", or add a fence device for {other}.',
   },
   'protection-witness-no-enforcement': {
     what: 'The configuration demands fencing, but {other} has no working watchdog and {node} has no fence device for it, so {node} would not take over.',
     advice:
-      '"pairbeat status" on {other} shows why. Repair that, or add a watchdog or a fence device for {other} (docs/configure/witness.md).',
+      '"pairbeat status" on {other} shows why. Repair that, repeat "pairbeat add witness" with "--watchdog auto", or add a fence device for {other}.',
   },
   'protection-witness-unbound': {
     what: 'The nodes have not agreed on a witness, so {node} would not take over if {other} failed.',

@@ -6,6 +6,7 @@ import {
   isTwoStage,
   softdog,
   unlistedDriver,
+  type WatchdogDoubt,
   type WatchdogDriver,
 } from '../../../core/config/runtime/watchdog-driver.ts';
 import { TestRecords } from '../../../daemon/watchdog/test-records.ts';
@@ -18,6 +19,7 @@ import type { RunProgram } from '../init/systemd.ts';
 
 export interface FoundWatchdog {
   readonly driver: WatchdogDriver;
+  readonly doubt?: WatchdogDoubt | undefined;
   /** The kernel modules that provide the device. */
   readonly modules: readonly string[];
   /** The condition of a udev rule that recognizes the device under any number. */
@@ -46,9 +48,12 @@ export async function findWatchdog(
   const named = targetOf(root + device);
   // The IPMI driver has only the device without a number.
   const all = numbered.length === 0 && existsSync(`${root}/dev/watchdog`) ? ['watchdog'] : numbered;
-  const name = named || (device === watchdogLink ? await bestOf(all, root) : undefined);
+  const records = new TestRecords(createDurableFiles(root + defaultDirectories.stateDir), machineIdentity(root));
+  await records.open();
+  const name = named || (device === watchdogLink ? bestOf(all, records, root) : undefined);
   const isFirst = all.length === 0 && /^\/dev\/watchdog0?$/.test(device);
   if (name === undefined && device !== watchdogLink && !isFirst) return failure('witness-watchdog-missing', { device });
+  let isOpen = false;
   for (const { pid, held, program } of holders(root)) {
     // If systemd released a device that cannot be disarmed, the host would be reset.
     const isLocked = pid === 1 && watchdogAttribute(`/dev/${held}`, 'nowayout', root) === '1';
@@ -56,8 +61,13 @@ export async function findWatchdog(
     const isSame = [held, name].map((one) => (one === 'watchdog' ? 'watchdog0' : one));
     if (isSame[0] === isSame[1] && pid !== 1 && pid !== hostPid)
       return failure('witness-watchdog-held', { device: `/dev/${held}`, program, pid });
+    isOpen ||= isSame[0] === isSame[1] && pid === hostPid;
   }
-  const found = name === undefined ? software : describe(name, root);
+  // An undo would close the device, and so reset both hosts.
+  if (name !== undefined && !isOpen && watchdogAttribute(`/dev/${name}`, 'nowayout', root) === '1')
+    return failure('witness-watchdog-nowayout', { device: `/dev/${name}` });
+  const described = name === undefined ? software : describe(name, root);
+  const found = { ...described, doubt: records.doubtAbout(described.driver) };
   if (!found.modules.includes('softdog')) return success(found);
   const loadable = await run(['modprobe', '--show-depends', 'softdog']);
   if (!loadable.ok || /^install /m.test(loadable.value)) return failure('witness-no-softdog');
@@ -89,9 +99,7 @@ function describe(name: string, root: string): FoundWatchdog {
 }
 
 /** Prefers hardware, and then the earlier reset. The peer must be able to rely on it, and a stop to disarm it. */
-async function bestOf(names: readonly string[], root: string): Promise<string | undefined> {
-  const records = new TestRecords(createDurableFiles(root + defaultDirectories.stateDir), machineIdentity(root));
-  await records.open();
+function bestOf(names: readonly string[], records: TestRecords, root: string): string | undefined {
   const usable = names.flatMap((name) => {
     const { driver } = describe(name, root);
     if (driver === softdog) return { name, rank: 2 };

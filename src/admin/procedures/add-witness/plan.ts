@@ -1,4 +1,5 @@
 /** Decides what `pairbeat add witness` does about the watchdog, and describes the plan. */
+import { doubtAdvice, doubtClauses } from '../../../core/config/messages/watchdog-doubts.ts';
 import { type Enforcement, worstFailoverMs } from '../../../core/config/runtime/lease-timing.ts';
 import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
 import { resetSeconds, softdog } from '../../../core/config/runtime/watchdog-driver.ts';
@@ -18,7 +19,11 @@ export interface WitnessPlan {
   /** The path for ha.cf. */
   readonly watchdog: string | undefined;
   readonly restarts: boolean;
-  readonly hosts: readonly (Partial<HostWatchdog> & { readonly node: string })[];
+  /** `present` is the watchdog that the host's ha.cf has before the command. */
+  readonly hosts: readonly (Partial<HostWatchdog> & {
+    readonly node: string;
+    readonly present?: StatusReport['watchdog'];
+  })[];
   readonly hasOnlyAddresses: boolean;
   readonly deadtimeMs: number;
   readonly hasDevices: boolean;
@@ -35,9 +40,14 @@ export function chooseDevice(option: string | undefined, status: StatusReport): 
 const devicesLine =
   'The fence devices stay in use. One that answers shortens that time. For a virtual machine, one that hangs adds up to fence_wait.';
 
-function hostLine({ node, found }: WitnessPlan['hosts'][number]): string[] {
-  if (found === undefined) return [];
-  const { driver, modules, unloaded = [] } = found;
+function hostLine({ node, found, prepared, present }: WitnessPlan['hosts'][number], device?: string): string[] {
+  const { doubt } = found ?? present ?? {};
+  if (doubt !== undefined)
+    return [`The watchdog of ${node} ${doubtClauses[doubt]}, so the peer will not rely on it. ${doubtAdvice[doubt]}`];
+  if (found === undefined) return present ? [`On ${node}, the watchdog ${present.device} stays in ha.cf.`] : [];
+  const { driver, modules } = found;
+  // A link that exists keeps its driver.
+  const unloaded = device === watchdogLink && prepared !== device ? (found.unloaded ?? []) : [];
   if (driver.identity !== softdog.identity)
     return [`${node} uses the watchdog ${driver.identity || modules[0] || 'of an unknown driver'}.`];
   const hint = unloaded.map((name) => ` To use its hardware instead, run "modprobe ${name}" there first.`);
@@ -45,23 +55,29 @@ function hostLine({ node, found }: WitnessPlan['hosts'][number]): string[] {
 }
 
 export function describePlan({ witness, former, watchdog, hosts, deadtimeMs, ...plan }: WitnessPlan): Summary {
-  const resets = hosts.flatMap(({ found }) =>
-    found ? resetSeconds(found.driver, watchdogTimeoutSeconds(deadtimeMs)) : [],
-  );
+  const resets = hosts.flatMap(({ found, present }) => {
+    if ((found ?? present)?.doubt !== undefined) return [];
+    if (found) return resetSeconds(found.driver, watchdogTimeoutSeconds(deadtimeMs));
+    return present?.state === 'armed' ? (present.resetSeconds ?? []) : [];
+  });
   const enforcement: Enforcement = plan.hasOnlyAddresses
     ? { kind: 'lifetime' }
     : { kind: 'watchdog', timeoutMs: 1000 * Math.max(...resets) };
-  const isEnforced = plan.hasOnlyAddresses || resets.length > 0;
+  const isEnforced = plan.hasOnlyAddresses || resets.length === hosts.length;
   const failoverMs = isEnforced ? worstFailoverMs(deadtimeMs, enforcement, witness.kind === 'etcd') : undefined;
   const choice = plan.hasOnlyAddresses
     ? 'The pair has only addresses, which the kernel removes in time, so it needs no watchdog. If you will add a service, use "--watchdog auto".'
     : 'The command sets up no watchdog. Without one, only a fence device can end the services of a node that hangs.';
   const lines = [
     `The witness is ${witness.kind} at ${witness.addresses.join(', ')}, where the pair has the name ${witness.name}.`,
-    ...hosts.flatMap(hostLine),
-    watchdog === undefined
-      ? choice
-      : 'The watchdog resets a node that hangs, and systemd no longer uses it. "--watchdog DEVICE" chooses another one.',
+    ...hosts.flatMap((host) => hostLine(host, watchdog)),
+    ...(watchdog === undefined
+      ? hosts.every(({ present }) => present)
+        ? []
+        : [choice]
+      : [
+          'The watchdog resets a node that hangs, and systemd no longer uses it. "--watchdog DEVICE" chooses another one.',
+        ]),
     ...(failoverMs === undefined ? [] : [failoverLine(failoverMs)]),
     ...(plan.hasDevices ? [devicesLine] : []),
     'The services keep running.',

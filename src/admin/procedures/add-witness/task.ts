@@ -2,7 +2,7 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { witnessLine } from '../../../core/config/runtime/witness.ts';
 import { isWitnessInEffect } from '../../witness-state.ts';
-import { readSetup, withSetup } from '../fencing/devices.ts';
+import { isEnabled, readSetup, withSetup } from '../fencing/devices.ts';
 import { reportProtection } from '../fencing/protection.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import type { Task, TaskCheck, TaskContext, TaskStep } from '../runner/task.ts';
@@ -77,11 +77,11 @@ async function check(
     ...{ witness, former, watchdog, hasGiven, qnetdLogin: request.qnetdLogin },
     isOwnName: isOwnName(nodes[0]!, witness),
     restarts: watchdog !== undefined && nodes.some((node) => node.status.watchdog?.device !== watchdog),
-    hosts: nodes.map(({ name }, at) => ({ node: name, ...found.value[at] })),
+    hosts: nodes.map(({ name, status }, at) => ({ node: name, present: status.watchdog, ...found.value[at] })),
     hasOnlyAddresses: status.hasOnlyAddresses === true,
     hasDevices: (status.fencing?.devices.length ?? 0) > 0,
     deadtimeMs: status.configuration.deadtimeMs,
-    awaitsFencing: fencing?.ok === true && fencing.value.whenReady === 'true',
+    awaitsFencing: fencing?.ok === true && fencing.value.whenReady === 'true' && !isEnabled(fencing.value),
   };
   const accessOf = tested.value;
   const isInPlace =
@@ -90,6 +90,7 @@ async function check(
     found.value.every(({ isReady }) => isReady) &&
     nodes.every((node) => sameFiles(node.files, stagesOf(node, accessOf(node), watchdog).after));
   const lines = ['Both nodes use this witness already, and it answers.'];
+  if (status.watchdog === undefined) lines.push('To add watchdogs, repeat the command with "--watchdog auto".');
   return success(isInPlace ? { unchanged: { lines, data: describePlan(plan).data } } : { plan });
 }
 
@@ -154,7 +155,11 @@ function steps(plan: WitnessPlan, given: Given, context: TaskContext): TaskStep[
     watchdog !== undefined && {
       title: `Provide ${watchdog} on both nodes, also after a boot, and take it from systemd`,
       perform: inTurn(({ node }) => on(node).prepare({ device: watchdog })),
-      undo: inTurn(({ node, prepared }) => on(node).prepare({ device: prepared })),
+      undo: inTurn(async ({ node, prepared }) => {
+        const restored = await (prepared === watchdog ? nothing() : on(node).prepare({ device: prepared }));
+        // The former files are back by then, and that setting is not the work of this task.
+        return !restored.ok && restored.problem.code === 'witness-watchdog-overridden' ? nothing() : restored;
+      }),
     },
     watchdog !== undefined && {
       title: plan.restarts

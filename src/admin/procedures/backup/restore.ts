@@ -2,6 +2,7 @@
  * `pairbeat restore`: makes two newly installed hosts the pair of a backup. The nodes get new identities, and refuse those
  * of the old hosts. It keeps no record: a repeated run begins anew, unless the hosts show that a daemon may have started.
  */
+
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -15,6 +16,7 @@ import { linkToAddress, readAddress } from '../init/networks.ts';
 import { isMoved, withNewLinks } from '../replace/addresses.ts';
 import { incomingOn, resolveTargets } from '../replace/check.ts';
 import type { NewHost, WithHost } from '../replace/login.ts';
+import { watchdogClause } from '../replace/needs.ts';
 import { checkDevices, settleMs } from '../replace/old-host.ts';
 import { renewWitnessStep } from '../replace/protection.ts';
 import { timeStamp } from '../replace/replica.ts';
@@ -162,7 +164,7 @@ function preparingSteps(plan: RestorePlan, onBoth: OnBoth): TaskStep[] {
   const firewalls = [...new Set(blocks.flat().map(({ firewall }) => firewall))].join(' and ');
   return [
     {
-      title: `Stop and disable ${['heartbeat.service', ...needs.units].join(', ')} on both hosts, and set aside any files in /etc/ha.d`,
+      title: `Stop and disable ${['heartbeat.service', ...needs.units].join(', ')} on both hosts, and set aside any files in /etc/ha.d${watchdogClause(needs)}`,
       perform: () => onBoth(({ steps }) => steps.clear({ needs, stamp: common.stamp })),
     },
     {

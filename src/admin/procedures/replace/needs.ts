@@ -26,6 +26,10 @@ export interface Needs {
   readonly watchdog?: string;
 }
 
+/** Ends the title of the step that clears a new host. */
+export const watchdogClause = ({ watchdog }: Needs): string =>
+  watchdog === undefined ? '' : `; provide ${watchdog}, and take it from systemd`;
+
 const crmPackage = '/var/lib/dpkg/info/pairbeat-crm.list';
 
 async function labelOf(run: RunProgram, path: string): Promise<string> {

@@ -17,6 +17,7 @@ import { checkOnline, waitFor } from '../runner/wait.ts';
 import { readFiles, sameFiles, type WitnessFiles, writeFiles } from '../witness/witness-files.ts';
 import { allMoves, checkReplacement, identify, type ReplacePlan, standbyOf } from './check.ts';
 import type { NewHost, WithHost } from './login.ts';
+import { watchdogClause } from './needs.ts';
 import { keptPaths } from './new-host.ts';
 import { judge, proofOfAbsence, settleMs } from './old-host.ts';
 import { packSettings } from './settings-archive.ts';
@@ -95,7 +96,7 @@ function hostSteps(plan: ReplacePlan, context: TaskContext, withHost: WithHost):
     });
   const steps: TaskStep[] = [
     {
-      title: `Stop and disable ${['heartbeat.service', ...needs.units].join(', ')} on ${node}${plan.isConfigured ? ', and set its configuration and state aside' : ''}`,
+      title: `Stop and disable ${['heartbeat.service', ...needs.units].join(', ')} on ${node}${plan.isConfigured ? ', and set its configuration and state aside' : ''}${watchdogClause(needs)}`,
       perform: () => onHost('optional', ({ steps }) => steps.clear({ needs, stamp })),
     },
     {

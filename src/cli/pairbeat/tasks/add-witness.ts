@@ -1,4 +1,5 @@
 /** `pairbeat add witness`: the command line. */
+import { createHash } from 'node:crypto';
 import { Argument } from 'commander';
 import { failure } from '../../../core/base/result.ts';
 import type { CredentialFlags } from '../witness/credential-options.ts';
@@ -36,6 +37,8 @@ export const addWitness: TaskCommand<Flags> = {
     const usage = (reason: string): number => printResult(call, failure('usage', { reason }));
     if ((kind === 'etcd' ? qnetdLogin : (flags.user ?? flags.passwordFile)) !== undefined)
       return usage('--ssh applies only to qnetd, and --user and --password-file only to etcd.');
+    if (qnetdLogin !== undefined && (flags.ca ?? flags.cert ?? flags.key) !== undefined)
+      return usage('--ssh has no effect with --ca, --cert or --key, because no certificate is signed then.');
     if (watchdog !== undefined && !/^(auto|none|\/[^\s#]+)$/.test(watchdog))
       return usage('--watchdog takes "auto", "none" or a path, such as /dev/watchdog.');
     const result = await withTaskParts(
@@ -43,7 +46,10 @@ export const addWitness: TaskCommand<Flags> = {
       async (parts) => {
         const given = await readCredentialOptions(flags, call.invocation.terminal);
         if (!given.ok) return given;
-        const ran = await runTask(addWitnessTask(given.value), { kind, addresses, name, watchdog, qnetdLogin }, parts);
+        // With other credentials, the request differs from that of an interrupted run, which is then undone first.
+        const credentials = createHash('sha256').update(JSON.stringify(given.value)).digest('hex');
+        const request = { kind, addresses, name, watchdog, qnetdLogin, credentials } as const;
+        const ran = await runTask(addWitnessTask(given.value), request, parts);
         // In haresources mode, a peer with release 1.2.0 refuses every step with this code.
         const isPeerOld = !ran.ok && ran.problem.code === 'procedure-needs-crm';
         return isPeerOld ? failure('procedure-node-too-old', { node: parts.pair.nodes[1] }) : ran;

@@ -69,7 +69,9 @@ export function addAdd(program: Command, session: Session, argv: readonly string
   const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
   const command = program.command('add').addArgument(new Argument('<kind>').choices(Object.keys(kinds)));
   if (kind === undefined) {
-    withAllOptions(command).description('add something to both hosts (crm mode only)').allowExcessArguments();
+    withAllOptions(command)
+      .description('add something to both hosts (crm mode only, except a witness)')
+      .allowExcessArguments();
     command.configureHelp({ formatHelp: overview });
     return;
   }

@@ -6,6 +6,7 @@ import type { TaskCommand } from './task-command.ts';
 export const resume: TaskCommand<ResumeFlags> = {
   name: 'resume',
   summary: 'continue the add, remove, patch or replace that was interrupted on this host',
+  worksInBothModes: true,
   examples: ['resume', 'resume --undo'],
   declare: (command) =>
     command

@@ -10,13 +10,13 @@ import { hostname } from 'node:os';
 import type { Command } from 'commander';
 import type { NodeProblem, PairOptions, PairResult } from '../../../admin/procedures/witness/pair-change.ts';
 import type { WitnessChoice } from '../../../admin/procedures/witness/steps.ts';
-import { isWitnessInEffect } from '../../../admin/witness-state.ts';
+import { isWitnessInEffect, peerOf } from '../../../admin/witness-state.ts';
 import { inputBytesMax, readBoundedStream, reasonOf } from '../../../client/bounded-input.ts';
 import { ask } from '../../../client/connection.ts';
 import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import { failure, type Problem } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
-import { defaultDirectories } from '../../../protocol/directories.ts';
+import { type Directories, defaultDirectories } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
@@ -41,6 +41,7 @@ interface Call {
   readonly invocation: Invocation;
   readonly flags: WitnessFlags;
   readonly pair: PairOptions;
+  readonly directories: Directories;
 }
 
 const pairFlags = ['peer', 'local'];
@@ -92,7 +93,8 @@ export function addWitnessCommand(program: Command, session: Session): void {
     if (reason !== undefined)
       return session.finish(fail(invocationOf(session, 'witness', flags), { code: 'usage', fields: { reason } }));
     const { terminal } = session;
-    const { runDir } = directoriesOf(session, flags);
+    const directories = directoriesOf(session, flags);
+    const { runDir } = directories;
     const login = peerLogin(invocation);
     const pair: PairOptions = {
       runDir,
@@ -104,7 +106,7 @@ export function addWitnessCommand(program: Command, session: Session): void {
       progress: (line) => (invocation.json ? undefined : terminal.out(`${line}\n`)),
       warn: (line) => warn(invocation, line),
     };
-    const call = { invocation, flags, pair };
+    const call = { invocation, flags, pair, directories };
     if (form === 'status') session.finish(await showStatus(call));
     else if (form === 'remove') session.finish(await remove(call).finally(login.close));
     else if (form === 'step') session.finish(await step(call));
@@ -131,19 +133,39 @@ function misuseOf(
   return undefined;
 }
 
+/** An edit would keep that task from continuing, and from being undone. Other tasks do not touch these lines. */
+async function refuseBesideAddWitness(directories: Directories): Promise<PairResult<never> | undefined> {
+  const status = await ask(directories.runDir, 'status', {});
+  if (!status.ok) return undefined;
+  const { activitySteps } = await import('../../../admin/procedures/runner/activity.ts');
+  const { runningPair } = await import('../../../admin/procedures/runner/running-pair.ts');
+  const peer = peerOf(status.value);
+  const pair = runningPair(directories, [status.value.node, peer?.name ?? ''], 'witness');
+  for (const node of pair.nodes.slice(0, peer?.status === 'active' ? 2 : 1)) {
+    const activity = await pair.on(node, activitySteps).read({});
+    const task = activity.ok && activity.value.task;
+    if (task === 'add witness') return failure('procedure-unfinished', { node, task });
+  }
+  return undefined;
+}
+
 /** Only the owner of the run directory can take the lock. The survey refuses anybody else. */
 async function withLock<Value>(
-  { runDir }: PairOptions,
+  directories: Directories,
   change: () => Promise<PairResult<Value>>,
 ): Promise<PairResult<Value>> {
+  const { runDir } = directories;
   const { takeLock } = await import('../../../admin/procedures/runner/activity.ts');
   const isOwner = statSync(runDir, { throwIfNoEntry: false })?.uid === process.getuid?.();
   const unlock = isOwner ? await takeLock(runDir) : () => {};
-  return unlock === undefined ? failure('procedure-busy', { node: hostname() }) : change().finally(unlock);
+  if (unlock === undefined) return failure('procedure-busy', { node: hostname() });
+  return refuseBesideAddWitness(directories)
+    .then((refusal) => refusal ?? change())
+    .finally(unlock);
 }
 
 async function add(
-  { invocation, flags, pair }: Call,
+  { invocation, flags, pair, directories }: Call,
   kind: WitnessChoice['kind'],
   addresses: string[],
 ): Promise<number> {
@@ -153,7 +175,7 @@ async function add(
   const localCommand = (witness: WitnessChoice): string => localAddCommand(witness, flags);
   const { name, watchdog, ssh: qnetdLogin } = flags;
   const options = { ...pair, kind, addresses, name, watchdog, qnetdLogin, given: given.value, localCommand };
-  const added = await withLock(pair, () => addWitness(options));
+  const added = await withLock(directories, () => addWitness(options));
   if (!added.ok) return failOnNode(invocation, added.problem);
   const { witness, status } = added.value;
   if (status !== undefined)
@@ -188,13 +210,13 @@ const withoutFencing =
 const adviceWithoutData = 'Add a device or a witness, or run: crm configure property stonith-enabled=false\n';
 const adviceWithData = 'Add a device with "pairbeat add fencing", or a witness with watchdogs.\n';
 
-async function remove({ invocation, flags, pair }: Call): Promise<number> {
+async function remove({ invocation, flags, pair, directories }: Call): Promise<number> {
   const { localRemoveCommand, removeWitness } = await import('../../../admin/procedures/witness/remove.ts');
   async function accepts(loss: Problem): Promise<boolean> {
     if (flags.force || invocation.json) return flags.force === true;
     return isConfirmed(`${describe(loss).what}\nRemove the witness?`, pair.interrupted);
   }
-  const removed = await withLock(pair, () => removeWitness({ ...pair, accepts }));
+  const removed = await withLock(directories, () => removeWitness({ ...pair, accepts }));
   if (!removed.ok) return failOnNode(invocation, removed.problem);
   const { nodes, remaining, status } = removed.value;
   const next = remaining === undefined ? {} : { onTheOtherNode: localRemoveCommand };

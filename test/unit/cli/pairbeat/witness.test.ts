@@ -1,14 +1,18 @@
 /** Tests the command line and the output of `pairbeat witness`. test/unit/admin/procedures/witness tests what it does. */
 import { afterEach, expect, it, vi } from 'vitest';
+import { pack } from '../../../../src/admin/procedures/runner/packing.ts';
+import { taskRecordsIn } from '../../../../src/admin/procedures/runner/task-record.ts';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import { success } from '../../../../src/core/base/result.ts';
 import type { WitnessReport } from '../../../../src/protocol/witness-status.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { type FakeDaemon, startFakeDaemon } from '../fake-daemon.ts';
 import { healthy } from '../fixtures.ts';
 import { run } from '../run-command.ts';
 
 const removeWitness = vi.hoisted(() => vi.fn());
 vi.mock('../../../../src/admin/procedures/witness/remove.ts', () => ({ removeWitness, localRemoveCommand: '' }));
+vi.mock('../../../../src/admin/procedures/witness/add.ts', () => ({ addWitness: vi.fn() }));
 
 let daemon: FakeDaemon;
 afterEach(() => daemon.end());
@@ -77,4 +81,27 @@ it.each(['remove', 'remove --json'])('%s names the command that lets resources s
   const status = { ...healthy, resourceManager: 'crm', fencing: { devices: [] } };
   removeWitness.mockResolvedValue(success({ nodes: ['node1', 'node2'], status }));
   expect((await witnessCommand(words)).out).toContain('crm configure property stonith-enabled=false');
+});
+
+it.each([
+  ['remove', 'add witness', 'node1', true],
+  ['add qnetd a', 'add witness', 'node2', true],
+  ['remove', 'add volume', 'node1', false],
+  ['remove', 'patch', 'node2', false],
+])('"witness %s" beside an unfinished "%s" on %s is refused: %s', async (words, task, owner, isRefused) => {
+  const stateDir = temporaryDirectory();
+  const record = { task, request: {}, plan: {}, begun: 1, direction: 'perform', notes: {} } as const;
+  if (owner === 'node1') taskRecordsIn(stateDir).write({ ...record, nodes: ['node1', 'node2'] });
+  const packed = pack(success({ task: owner === 'node2' ? task : undefined }), 'procedure-too-large');
+  daemon = await startFakeDaemon({
+    status: success(healthy),
+    procedureStep: success({ packed: packed.ok ? packed.value : '' }),
+  });
+  removeWitness.mockResolvedValue(success({ nodes: [], status: healthy }));
+  const argv = ['witness', ...words.split(' '), '--run-dir', daemon.runDir];
+  const { code, error } = await run((terminal) => runPairbeat(argv, terminal, { version: '0' } as never), {
+    columns: 200,
+    environment: { PAIRBEAT_STATE_DIR: stateDir },
+  });
+  expect([code !== 0, error.includes(`"pairbeat add witness" on ${owner} has not`)]).toEqual([isRefused, isRefused]);
 });

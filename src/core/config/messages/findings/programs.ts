@@ -77,7 +77,7 @@ export const programTexts = {
     heartbeat: 'misreads',
     problem: ({ device }) => `${device} does not exist on this machine, so no watchdog is active until it appears`,
     advice: () =>
-      'Load the watchdog driver (softdog if there is no hardware watchdog). Like Heartbeat, the daemon logs an error and starts anyway; it also keeps trying the device.',
+      'Load the watchdog driver (softdog if there is no hardware watchdog), or for /dev/pairbeat-watchdog repeat `pairbeat add witness`. Like Heartbeat, the daemon logs an error and starts anyway; it also keeps trying the device.',
   },
   'crm-mode': {
     severity: 'note',

@@ -98,6 +98,22 @@ describe('findWatchdog', () => {
     expect(await find()).toMatchObject({ problem: { code: 'witness-watchdog-locked' } });
   });
 
+  it.each([
+    ['/dev/watchdog', 'iTCO_wdt'],
+    [watchdogLink, 'Software Watchdog'],
+  ])('refuses %s with nowayout (%s), unless the agent host holds it already', async (device, identity) => {
+    addDevice(0, identity, undefined, { nowayout: '1' });
+    expect(await find(device)).toMatchObject({ problem: { code: 'witness-watchdog-nowayout' } });
+    hold(77, 'node', '/dev/watchdog0');
+    expect(await find(device)).toMatchObject({ ok: true });
+  });
+
+  it.each(['/dev/watchdog0', watchdogLink])('passes on the doubt about the existing %s', async (device) => {
+    addDevice(0, 'iTCO_wdt', 'iTCO_wdt', { options: '0x8080' });
+    link(watchdogLink, 'watchdog0');
+    expect(await find(device)).toMatchObject({ value: { doubt: 'no-magic-close' } });
+  });
+
   it('accepts a missing path only if softdog will get it', async () => {
     expect(await find('/dev/watchdog')).toMatchObject({ value: { modules: ['softdog'] } });
     expect(await find('/dev/watchdog1')).toMatchObject({ problem: { code: 'witness-watchdog-missing' } });
@@ -127,6 +143,32 @@ describe('the plan', () => {
       deadtimeMs: 2000,
     } as unknown as WitnessPlan);
     expect(lines.join(' ')).toContain(`at most ${seconds} s after`);
+  });
+
+  const found = { driver: { identity: 'Software Watchdog' }, modules: [], unloaded: ['i6300esb'] };
+  const textOf = (watchdog: string | undefined, ...hosts: object[]): string =>
+    describePlan({
+      witness: { kind: 'etcd', addresses: [] },
+      watchdog,
+      hosts: hosts.map((host, at) => ({ node: `node${at + 1}`, ...host })),
+      deadtimeMs: 2000,
+    } as unknown as WitnessPlan).lines.join(' ');
+
+  it('names a doubt about one watchdog, and then promises no time', () => {
+    const text = textOf(watchdogLink, { found }, { found: { ...found, doubt: 'test-failed' } });
+    expect(text).toContain('The watchdog of node2 did not reset its machine');
+    expect(text).not.toContain('at most');
+  });
+
+  it('advises another driver only while the link has none', () => {
+    expect(textOf(watchdogLink, { found })).toContain('modprobe i6300esb');
+    expect(textOf(watchdogLink, { found, prepared: watchdogLink })).not.toContain('modprobe');
+  });
+
+  it('says that "--watchdog none" leaves a watchdog in use, and states its time', () => {
+    const present = { device: '/dev/watchdog', state: 'armed', resetSeconds: 3 };
+    expect(textOf(undefined, { present }, { present })).toMatch(/\/dev\/watchdog stays in ha.cf.* at most [\d.]+ s/);
+    expect(textOf(undefined, { present }, {})).not.toContain('at most');
   });
 });
 
