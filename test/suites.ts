@@ -421,6 +421,22 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-cord',
+    purpose: 'A pulled cord also ends the BMC: the status says so, and a witness or a power strip covers it',
+    tier: 'release',
+    program: program('system/tasks/cord.ts'),
+    needs: ['hosts', 'witnesses', 'compiler'],
+    load: 'waits',
+  },
+  {
+    name: 'task-cord-volume',
+    purpose: "The same with a volume's writes, on real DRBD and softdog",
+    tier: 'release',
+    program: program('system/tasks/cord-volume.ts'),
+    needs: ['hosts', 'kernels', 'witnesses'],
+    load: 'alone',
+  },
+  {
     name: 'ansible',
     purpose: 'The Ansible role sets up, changes and upgrades a pair',
     tier: 'release',

@@ -2,22 +2,22 @@
  * `npm run bench -- defaults [--rounds N] [--package FILE]`: measures how long nginx and PostgreSQL are away after a power cut,
  * with the timers of `pairbeat init` and each kind of protection. It fails if an acknowledged write is lost.
  */
-import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArguments } from '../support/arguments.ts';
-import { firstAnswerOf, servingHost } from '../system/first-pair/client.ts';
+import { firstAnswerOf } from '../system/first-pair/client.ts';
 import { enterHosts } from '../system/hosts/enter.ts';
 import type { Host } from '../system/hosts/host.ts';
 import type { Site } from '../system/hosts/site.ts';
-import { queryWhenAdmitted, until } from '../system/postgresql/database.ts';
+import { until } from '../system/postgresql/database.ts';
 import { serviceAddress as databaseAddress } from '../system/postgresql/pair.ts';
 import { addToHaCf, attachWatchdogs } from '../system/postgresql/witness.ts';
 import { addFenceDevice, addPostgresql } from '../system/power-cuts/pair.ts';
 import { installHosts, packages, untilHealthy, webAddress } from '../system/sick-hosts/pair.ts';
-import { canFailOver, pairbeat } from '../system/units/pair.ts';
+import { pairbeat } from '../system/units/pair.ts';
 import { startWeekWitness } from '../system/week/witness.ts';
 import { nowMs } from './databases/contender.ts';
 import { Writer } from './databases/writer.ts';
+import { assertKept, gather, restMs, watchdogSeconds } from './init-pair.ts';
 import { type Summary, summarize } from './statistics.ts';
 
 const { values } = parseArguments({
@@ -25,24 +25,12 @@ const { values } = parseArguments({
 });
 const rounds: number = Number(values.rounds);
 if (!(Number.isInteger(rounds) && rounds > 0)) throw new Error('--rounds needs a positive whole number.');
-/** Pairbeat asks a device for this timeout if the deadtime is 2 s. */
-const watchdogSeconds: number = 3;
-const restMs: number = 5000;
 
 async function firstWriteOf(host: Host, writer: Writer): Promise<number> {
   const known = writer.acknowledged.length;
   const first = () => writer.acknowledged.slice(known).find(({ node }) => node === host.name);
   await until(`${host.name} acknowledges a write`, () => first() !== undefined);
   return first()!.atMs;
-}
-
-/** Returns the host that runs all services. */
-async function gather(site: Site, writer: Writer | undefined): Promise<Host> {
-  await (writer ? untilHealthy(site) : site.both(canFailOver));
-  const serving = await servingHost(site.hosts, webAddress);
-  if (writer === undefined || serving.hasAddress(databaseAddress)) return serving;
-  await pairbeat(serving, 'move', 'service', site.peerOf(serving).name);
-  return site.peerOf(serving);
 }
 
 async function measure(site: Site, title: string, writer?: Writer): Promise<Record<string, Summary>> {
@@ -68,16 +56,6 @@ async function measure(site: Site, title: string, writer?: Writer): Promise<Reco
   }
   await gather(site, writer);
   return { [`${title}: nginx`]: summarize(pages), ...(writer && { [`${title}: PostgreSQL`]: summarize(writes) }) };
-}
-
-async function assertKept(primary: Host, { acknowledged }: Writer): Promise<void> {
-  const numbers = acknowledged.map(({ number }) => String(number));
-  const stored = new Set(await queryWhenAdmitted(primary, 'select number from ledger'));
-  assert.deepEqual(
-    numbers.filter((number) => !stored.has(number)),
-    [],
-    `${primary.name} lacks acknowledged writes.`,
-  );
 }
 
 async function replaceDeviceByWitness(site: Site, watchdog: string): Promise<void> {

@@ -22,7 +22,7 @@ const watchdog = ['--watchdog', '/dev/null'];
 const preparationOn = (host: Host): string[] => Object.values(watchdogFiles).filter((path) => has(host, path));
 const has = (host: Host, path: string): boolean => lstatSync(host.path(path), { throwIfNoEntry: false }) !== undefined;
 
-await enterHosts(import.meta.url, { packages: basePackages }, async (site) => {
+await enterHosts(import.meta.url, { packages: [...basePackages, 'corosync-qnetd'] }, async (site) => {
   const [node1, node2] = site.hosts;
   const sink = startSink();
   const settings = (): Promise<unknown[]> =>
@@ -129,6 +129,17 @@ await enterHosts(import.meta.url, { packages: basePackages }, async (site) => {
       async 'remove --all deletes the preparation'() {
         await pairbeat(node1, 'remove', '--all', '--yes');
         await until('the files are gone', () => site.hosts.flatMap(preparationOn).length === 0);
+      },
+    },
+    readme: {
+      async 'a server that was prepared by the manual signs the certificate over ssh'() {
+        await newPair();
+        const server = await site.bootThirdHost('nas');
+        server.write('/etc/default/corosync-qnetd', 'COROSYNC_QNETD_OPTIONS="-s req"\n');
+        server.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'));
+        await systemctl(server, 'start', 'corosync-qnetd', 'ssh');
+        const { protection } = await json('add', 'witness', 'qnetd', server.address, ...watchdog, '--yes');
+        assert.equal(protection, 'PROTECTED');
       },
     },
     haresources: {
