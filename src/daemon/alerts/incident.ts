@@ -27,6 +27,12 @@ const isUrgent = (alert: Alert): boolean =>
   reportsProblem(alert) &&
   (alert.kind === 'fencing' || alert.kind === 'witness' || (alert.kind === 'resource' && alert.task === 'stop'));
 
+/** These alarms last for a moment while a command changes one node after the other, or while the links return. */
+const briefAlarms: readonly string[] = ['configuration-differs', 'peer-does-not-hear-us'];
+
+const isEndOf = (end: Alert, begin: Alert): boolean =>
+  end.kind === 'alarm' && end.isOver && begin.kind === 'alarm' && !begin.isOver && begin.code === end.code;
+
 export class Incident {
   readonly #parts: IncidentParts;
   readonly #lastSeenMs = new Map<string, number>();
@@ -46,6 +52,9 @@ export class Incident {
     const isOwnStart = alert.kind === 'node' && alert.state === 'member' && !this.#hasSeenPeer;
     this.#hasSeenPeer ||= alert.kind === 'node';
     if (isOwnStart) return;
+    const isBrief = alert.kind === 'alarm' && briefAlarms.includes(alert.code);
+    const begin = isBrief ? this.#events.findIndex((one) => isEndOf(alert, one.alert)) : -1;
+    if (begin >= 0) return void this.#events.splice(begin, 1);
     this.#sinceMs ??= this.#parts.nowMs();
     const isRepeated = this.#isRepeated(alert);
     if (isRepeated) this.#hasRepetition = true;

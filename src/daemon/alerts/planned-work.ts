@@ -34,8 +34,8 @@ interface Work {
   /** The work has had a visible effect. On the node of the command, the begin has then been mailed. */
   isVisible?: boolean;
   hasIncident?: boolean;
-  /** The alarm about different configurations was not mailed, so its end is not either. */
-  isDifferenceHeld?: boolean;
+  /** These alarms were not mailed, so their ends are not either. */
+  heldAlarms?: string[];
   /** What the mail with the result has said about the cluster. */
   reported?: 'healthy' | 'troubled';
 }
@@ -45,6 +45,15 @@ const parseWork: JsonParser<Work> = jsonParser({
   properties: { note: workNoteSchema, beganWallMs: { type: 'number' } },
   required: ['note', 'beganWallMs', 'bootId'],
 });
+
+/** The test of an outlet cuts the power of the node's BMC too, through which the daemon tries to fence it meanwhile. */
+const outletTest = 'add fencing AGENT';
+/** The alarms that a task causes. One that lasts is mailed as the verdict. */
+const expectedAlarms: ReadonlyMap<string, readonly string[]> = new Map([
+  // The nodes get the line one after the other.
+  ['add witness', ['configuration-differs']],
+  [outletTest, ['fencing-failed', 'fencing-called-back', 'fence-device-failing']],
+]);
 
 const fileName = 'planned-work';
 const checkMs = 2000;
@@ -169,11 +178,12 @@ export class PlannedWork {
 
   #taskOf(alert: Alert, work: Work): string | undefined {
     const { note } = work;
-    // The nodes get the line one after the other. A difference that lasts is mailed as the verdict.
-    if (alert.kind === 'alarm' && alert.code === 'configuration-differs' && note.task === 'add witness') {
-      if (!alert.isOver) work.isDifferenceHeld = this.task !== undefined;
-      return work.isDifferenceHeld ? note.task : undefined;
+    if (alert.kind === 'alarm' && expectedAlarms.get(note.task)?.includes(alert.code)) {
+      const others = work.heldAlarms?.filter((code) => code !== alert.code) ?? [];
+      if (!alert.isOver) work.heldAlarms = this.task === undefined ? others : [...others, alert.code];
+      return work.heldAlarms?.includes(alert.code) ? note.task : undefined;
     }
+    if (alert.kind === 'fencing' && !alert.succeeded && note.task === outletTest) return this.task;
     if (alert.kind === 'verdict') return alert.planned;
     if (alert.kind === 'node' && alert.state === 'lost') return this.taskOfLoss;
     if (alert.kind === 'fencing')

@@ -11,7 +11,7 @@
 import type { Problem } from '../../core/base/result.ts';
 import { maskValue } from '../../core/base/secret.ts';
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
-import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { AttributeValue } from '../../core/node/effects.ts';
 import { describe } from '../../messages/catalogue.ts';
@@ -134,7 +134,10 @@ export class AlertWatcher {
       // In crm mode, the promoted role of a resource is a group of its own.
       const key = String(fields['group']);
       const group = instanceOf(key);
-      this.#send({ kind: 'group', node, group, text: `${group} ${group === key ? 'runs' : 'is promoted'} on ${node}` });
+      // Otherwise the return of a replica reads like a failback.
+      const isCopy = this.#engine.node.groups.some((one) => one.configuration.key === key + promotedSuffix);
+      const news = group === key ? `${isCopy ? 'an instance of ' : ''}${group} runs` : `${group} is promoted`;
+      this.#send({ kind: 'group', node, group, text: `${news} on ${node}` });
     } else if (code === 'resource-failed') {
       // `said` is the monitor's result.
       this.#send(this.#operations.declaredFailed(String(fields['resource']), fields['said'] === 'not-running'));

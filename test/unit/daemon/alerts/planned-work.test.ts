@@ -275,14 +275,42 @@ it.each([
 
 it.each([
   ['add witness', []],
-  ['patch', [expect.stringMatching(/differs/)]],
+  ['patch', ['PROBLEM configuration-differs', 'configuration-differs']],
 ])('holds the alarm about different configurations only for add witness, in "%s"', async (task, mails) => {
   const pair = await Pair.up();
   await pair.note({ task });
-  for (const isOver of [false, true])
-    pair.daemons
-      .get('node2')!
-      .send({ kind: 'alarm', node: 'node2', code: 'configuration-differs', isOver, text: 'differs' });
-  await pair.wait(30);
+  await raiseFor(pair, 'configuration-differs', 10);
   expect(pair.mails).toEqual(mails);
+});
+
+async function raiseFor(pair: Pair, code: string, seconds: number): Promise<void> {
+  for (const isOver of [false, true]) {
+    pair.daemons.get('node2')!.send({ kind: 'alarm', node: 'node2', code, isOver, text: code });
+    await pair.wait(isOver ? 30 : seconds);
+  }
+}
+
+it.each([
+  ['configuration-differs', 1, []],
+  ['peer-does-not-hear-us', 1, []],
+  ['peer-does-not-hear-us', 10, ['PROBLEM peer-does-not-hear-us', 'peer-does-not-hear-us']],
+  ['fencing-failed', 1, ['PROBLEM fencing-failed']],
+])('outside planned work, the alarm %s of %d s sends the mails %j', async (code, seconds, mails) => {
+  const pair = await Pair.up();
+  await raiseFor(pair, code, seconds);
+  expect(pair.mails).toEqual(mails);
+  expect(pair.webhook.filter(({ kind }) => kind === 'alarm')).toHaveLength(2);
+});
+
+it.each([
+  ['add fencing AGENT', 0],
+  ['add fencing', 2],
+])('during "%s", a BMC that fails to fence sends %d PROBLEM mails', async (task, count) => {
+  const pair = await Pair.up();
+  await pair.note({ task });
+  pair.daemons
+    .get('node2')!
+    .send({ kind: 'fencing', node: 'node1', action: 'reset', succeeded: false, text: 'failed' });
+  await raiseFor(pair, 'fencing-called-back', 10);
+  expect(pair.mails.filter((mail) => mail.startsWith('PROBLEM'))).toHaveLength(count);
 });

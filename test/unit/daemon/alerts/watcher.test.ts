@@ -58,6 +58,18 @@ it('reports a failed resource when the core does, and ignores an unreliable stat
   expect(monitors()).toMatchObject([{ resource: 'web', exitCode: 7 }]);
 });
 
+it('calls a copy of a promotable resource an instance, so that its return does not read like a failback', async () => {
+  const { nodes, lines } = await watchedPair();
+  lines();
+  const { groups } = nodes[1].engine.node;
+  (groups as unknown[]).push({ ...groups[0], configuration: { key: 'db#promoted' } });
+  for (const group of ['db', 'db#promoted']) {
+    const message = { code: 'group-running', fields: { group } };
+    watcher!.wrapJournal(nodes[1].recorder).effect(0, { type: 'log', level: 'notice', message });
+  }
+  expect(lines()).toEqual(['group: an instance of db runs on node2', 'group: db is promoted on node2']);
+});
+
 it('does not take a dead ping node for the peer', async () => {
   const { nodes, alerts } = await watchedPair();
   alerts.length = 0;
