@@ -13,14 +13,12 @@
 
 import { readConfigurationText } from '../../../admin/input-text.ts';
 import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
-import { unsafeMoves } from '../../../admin/replication.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { isOperationName, noSuchObject, primitivesWithin } from '../../../admin/resources.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import type { Injection } from '../../../core/scheduler/simulation/inject.ts';
-import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';
 import { WorkingCopy } from '../configure/working-copy.ts';
@@ -30,7 +28,7 @@ import type { CibSnapshot } from '../context/shell-context.ts';
 import { explainPlacement } from '../preview/explanation.ts';
 import { linkDownOutcome } from '../preview/link-outcome.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
-import { liveResources } from '../preview/replication.ts';
+import { liveResources, lossLines } from '../preview/replication.ts';
 import {
   gapLines,
   nodeDownOutcome,
@@ -58,8 +56,7 @@ export const whatIf: Command = {
     if (!outcome.ok) return call.refuse(outcome.problem);
     const { lostNode, lines: remarks = [], down: stopped = [], gaps = [] } = outcome.value ?? {};
     const lost = event === 'node-down' ? subject : lostNode;
-    const unsafe = lost === undefined ? [] : unsafeMoves(await liveResources(call), lost.toLowerCase());
-    const notes = [...remarks, ...unsafe.map((move) => describe(move).what)];
+    const notes = [...remarks, ...(lost === undefined ? [] : lossLines(await liveResources(call), lost.toLowerCase()))];
     if (outcome.value !== undefined && lostNode === undefined) {
       const lines = [...notes, ...nowhereLines(stopped)];
       return call.answer({ event, subject, actions: [], outages: [], down: stopped, notes }, `${lines.join('\n')}\n`);

@@ -2,10 +2,11 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { unsafeMovesBy } from '../../../admin/preview/unsafe-moves.ts';
-import { readResources } from '../../../admin/replication.ts';
+import { readResources, unsafeMoves } from '../../../admin/replication.ts';
+import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import { describe, describeWithAdvice } from '../../../messages/catalogue.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import { replicationText } from '../../../protocol/replication.ts';
 import { isForced } from '../context/check-call.ts';
@@ -16,6 +17,18 @@ import { printWarning } from '../context/output.ts';
 export async function liveResources({ context }: Call): Promise<readonly ClusterResource[]> {
   const source = await context.source();
   return source.ok && source.value.isLive ? readResources(context.system.directories.runDir) : [];
+}
+
+/** Describes what the loss of a node means for the replicated data. */
+export function lossLines(resources: readonly ClusterResource[], lost: string): string[] {
+  const waitsForCopy = ({ agent, replication, servingOn }: ClusterResource): boolean =>
+    traitsOf(agent).feature !== undefined && replication?.redundant === true && !servingOn.includes(lost);
+  return [
+    ...unsafeMoves(resources, lost).map((move) => describe(move).what),
+    ...resources
+      .filter(waitsForCopy)
+      .map(({ key }) => `The writes of ${key} would wait until ${lost} is known to be off.`),
+  ];
 }
 
 /** Describes the replication of the named resource, and of any that has no primary, because others may wait for that. */

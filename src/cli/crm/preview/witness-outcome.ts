@@ -67,7 +67,9 @@ export function splitOutcome(status: StatusReport): Outcome {
     const without =
       'Each node would declare the other dead, and the resources would run on both. A witness or a fence device prevents that.';
     const obstacle = protection.state === 'CANNOT FAIL OVER' ? [protection.reason] : [];
-    return { lines: [fencing === undefined ? without : withFencing, ...obstacle] };
+    const hasNone = fencing?.devices.length === 0 && fencing.peer?.state === 'none';
+    const fenced = hasNone ? 'Neither node could fence the other, so neither would take over.' : withFencing;
+    return { lines: [fencing === undefined ? without : fenced, ...obstacle] };
   }
   const { splitSurvivor } = witness;
   if (splitSurvivor === undefined)
