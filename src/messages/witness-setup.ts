@@ -107,7 +107,12 @@ export const witnessSetupMessages: MessageTable = {
   },
   'witness-no-softdog': {
     what: 'The host has no usable hardware watchdog, and modprobe cannot load softdog.',
-    advice: 'Install the package with the kernel\'s extra modules, or delete the line "install softdog" in modprobe.d.',
+    advice:
+      'Install the package with the kernel\'s extra modules, or delete the line "install softdog" in modprobe.d. "--watchdog DEVICE" names another device.',
+  },
+  'witness-protects-database': {
+    what: 'The witness is the last protection of {id}, which without one neither fails over nor starts again.',
+    advice: 'Run "pairbeat add fencing" first. To accept the risk, add --force.',
   },
   'witness-credentials-lost': {
     what: 'The command was interrupted before it had stored the credentials.',

@@ -315,6 +315,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'volume-kept-disk-unverified': 'unsafe',
   'volume-dropped': 'unsafe',
   'last-protection-dropped': 'unsafe',
+  'witness-protects-database': 'unsafe',
   'volume-disk-too-short': 'usage',
   'volume-not-logical': 'usage',
   'volume-group-full': 'usage',

@@ -3,8 +3,9 @@
  * only when no node is bound to a lease any more, because a bound node may still need the vote.
  */
 import { liveCib } from '../../../client/cluster-cib.ts';
-import { type Problem, type Result, success } from '../../../core/base/result.ts';
-import { checkProtectionKept, holdsWritesAlone } from '../../../core/protection/last-protection.ts';
+import { traitsOf } from '../../../core/agent-kit/traits.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import { checkProtectionKept, holdsWritesAlone, losesProtection } from '../../../core/protection/last-protection.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { readSnapshot } from '../../cib-session.ts';
@@ -31,13 +32,14 @@ export interface RemovedWitness {
 }
 
 export interface RemoveOptions extends PairOptions {
-  /** Returns whether the user accepts that a volume loses its last protection. */
+  /** Returns whether the user accepts that a volume or a database loses its last protection. */
   readonly accepts?: (loss: Problem) => Promise<boolean>;
 }
 
 async function checkDevicesRemain(runDir: string, { cluster, fencing, witness }: StatusReport): Promise<Result<void>> {
   const resources = cluster?.resources ?? [];
-  if (!resources.some(holdsWritesAlone)) return success(undefined);
+  const database = resources.find(({ agent }) => traitsOf(agent).needsProtection);
+  if (database === undefined && !resources.some(holdsWritesAlone)) return success(undefined);
   const source = await liveCib(runDir);
   const snapshot = source.ok && source.value ? await readSnapshot(source.value) : undefined;
   const isEnabled = snapshot?.ok === true && clusterStateOf(snapshot.value.cib)?.options.fencing !== false;
@@ -46,7 +48,11 @@ async function checkDevicesRemain(runDir: string, { cluster, fencing, witness }:
     peerFences: isEnabled && fencing !== undefined && !['none', 'unconfigured'].includes(fencing.peer?.state ?? ''),
   };
   const before = { ...devices, hasWitness: witness?.hasWatchdogs === true };
-  return checkProtectionKept(resources, before, { ...devices, hasWitness: false }, 'command');
+  const after = { ...devices, hasWitness: false };
+  const kept = checkProtectionKept(resources, before, after, 'command');
+  return kept.ok && database && losesProtection(before, after)
+    ? failure('witness-protects-database', { id: database.id.replace(/:.*/, '') })
+    : kept;
 }
 
 export async function removeWitness(options: RemoveOptions): Promise<PairResult<RemovedWitness>> {

@@ -83,7 +83,7 @@ export function addWitnessCommand(program: Command, session: Session): void {
   withServerOptions(command, 'also use this existing watchdog device ("pairbeat add witness" finds and prepares one)')
     .option('--peer <host>', "the peer's host name for ssh (default: its node name)")
     .option('--local', 'change only this node, and print the command for the peer')
-    .option('--force', 'remove the witness even if it is the last protection of a volume');
+    .option('--force', 'remove the witness even if it is the last protection of a volume or a database');
   describeActions(command, actions);
   withCommonOptions(command).action(async ([action = 'status', ...server]: string[], flags: WitnessFlags) => {
     const invocation = invocationOf(session, `witness ${action}`, flags);
@@ -213,6 +213,8 @@ const adviceWithData = 'Add a device with "pairbeat add fencing", or a witness w
 async function remove({ invocation, flags, pair, directories }: Call): Promise<number> {
   const { localRemoveCommand, removeWitness } = await import('../../../admin/procedures/witness/remove.ts');
   async function accepts(loss: Problem): Promise<boolean> {
+    // Scripts rely on the exit code of release 1.2.0, which only warned.
+    if (loss.code === 'witness-protects-database' && (invocation.json || !process.stdin.isTTY)) return true;
     if (flags.force || invocation.json) return flags.force === true;
     return isConfirmed(`${describe(loss).what}\nRemove the witness?`, pair.interrupted);
   }

@@ -203,7 +203,7 @@ describe('pairbeat witness', () => {
 
   it('takes the last protection of a volume only with a confirmation, and not beside another command', async () => {
     await add({ name: 'last' });
-    node1.hasVolume = true;
+    node1.dataAgent = 'ocf:pairbeat:Volume';
     const before = allFiles();
     const remove = (...flags: string[]) =>
       run((terminal) =>
@@ -216,6 +216,16 @@ describe('pairbeat witness', () => {
     expect(allFiles()).toEqual(before);
     expect((await remove('--force')).code).toBe(0);
     expect(node1.active?.witness).toBeUndefined();
+  });
+
+  it('asks before it takes the last protection of a database, but lets a script go on', async () => {
+    await add({ name: 'database' });
+    node1.dataAgent = 'ocf:pairbeat:PostgreSQL';
+    const declined = await removeWitness({ ...node1.options(), accepts: async () => false });
+    expect(declined).toMatchObject({ problem: { code: 'witness-protects-database' } });
+    expect(node1.active?.witness).toBeDefined();
+    const words = ['witness', 'remove', '--local', '--json', '--run-dir', node1.runDir];
+    expect((await run((terminal) => runPairbeat(words, terminal, {} as never))).code).toBe(0);
   });
 
   it('deletes the record of a name that has been replaced', async () => {

@@ -24,8 +24,8 @@ export class FakeNode {
   peerStatus = 'active';
   device = 'lo';
   restarts = 0;
-  /** The pair has a volume, and watchdogs. */
-  hasVolume = false;
+  /** The pair has a resource of this agent, and watchdogs. */
+  dataAgent: string | undefined;
   active: Configuration | undefined;
   /** If set, the daemon refuses a configuration with a witness, as an earlier release does. */
   isOld = false;
@@ -109,7 +109,7 @@ export class FakeNode {
       ...healthy,
       node: this.name,
       generation: this.restarts,
-      ...(this.hasVolume && { cluster: { resources: [{ id: 'data', agent: 'ocf:pairbeat:Volume' }] } as never }),
+      ...(this.dataAgent && { cluster: { resources: [{ id: 'data', agent: this.dataAgent }] } as never }),
       configuration: { ...healthy.configuration, directory: this.haDir },
       protection: { ...healthy.protection, state: 'PROTECTED' },
       nodes: healthy.nodes.map((node) => {
@@ -124,7 +124,7 @@ export class FakeNode {
         : {
             witness: {
               ...witness,
-              ...(this.hasVolume && { hasWatchdogs: true as const }),
+              ...(this.dataAgent && { hasWatchdogs: true as const }),
               nodes: [this, this.peer].map(({ name }) => ({
                 name,
                 bound: isBound,
