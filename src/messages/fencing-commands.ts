@@ -6,7 +6,8 @@ const correctIt = 'Correct the addresses or the names of the guests, and repeat 
 export const fencingCommandMessages = {
   'fencing-agent-missing': {
     what: '{agent} is not installed on {node}, or other users can write to it.',
-    advice: 'Install the package {package} there. Debian 12 has the agent in fence-agents.',
+    advice:
+      'If the name is right, install the package {package} there, or fence-agents on Debian 12. "crm ra list stonith" lists the installed agents.',
   },
   'fencing-agent-unsuitable': {
     what: '{agent} on {node} does not declare that it can switch the power off and on, and report its state.',

@@ -41,7 +41,8 @@ export const witnessClientMessages: MessageTable = {
   },
   'witness-wrong-password': {
     what: 'etcd at {address} rejects the user name or the password.',
-    advice: 'Correct the line NAME:PASSWORD in the file "user" of the credentials. It is read again without a restart.',
+    advice:
+      'Run "pairbeat add witness" with the right --user and password. If the pair has this witness, you can instead correct the line NAME:PASSWORD in the file "user" of the credentials.',
   },
   'witness-login-needed': {
     what: 'etcd at {address} requires a user name and a password.',
