@@ -18,7 +18,7 @@ import { imitateServer } from './cord/pair.ts';
 import { redfishOf, startMocks, uuidOf } from './fencing/devices.ts';
 import { addStripAgent, startStrip, stripPackages } from './fencing/strip.ts';
 import { initPair } from './pair.ts';
-import { type Roles, VolumePair } from './volume/pair.ts';
+import { type Roles, until, VolumePair } from './volume/pair.ts';
 import { oldDataOn, prepareServices, volumePackages } from './volume/services.ts';
 import { addPlainly } from './volume/set-up.ts';
 import { startWitness } from './witness-server.ts';
@@ -48,12 +48,18 @@ function stepsOn(site: KernelSite): Step[] {
   const [node1] = site.hosts;
   let pair: VolumePair;
   const namesGap = async (): Promise<boolean> => /loses\s+its\s+power/.test(await statusOn(node1));
+  /** After a boot, a slow host may reach the witness so late that the pair relies on its BMCs for a while. */
+  const isCovered = async (): Promise<boolean> =>
+    (await site.both((host) => host.status())).every(
+      (status) => status && !status.fencingGaps && (status.witness?.fallback ?? 'available') === 'available',
+    );
   const step = (name: string, work: () => Promise<unknown>): Step => [name, () => work().then(() => undefined)];
 
   async function survivesCordOf(role: keyof Roles): Promise<string> {
     const pausesMs: number[] = [];
     for (let round = 1; round <= Number(values.rounds); round += 1) {
       const victim = (await pair.recovers())[role];
+      await until('the status names no gap', isCovered);
       await sleep(Math.random() * 1000);
       const sinceMs = performance.now();
       await pullCord(victim);
@@ -72,7 +78,7 @@ function stepsOn(site: KernelSite): Step[] {
     step(`${name}: it closes the gap`, async () => {
       await add();
       await pair.recovers();
-      assert.ok(!(await namesGap()));
+      await until('the status names no gap', isCovered);
     }),
     [`${name}: the writes return after the primary's cord is pulled`, () => survivesCordOf('primary')],
     [`${name}: the writes return after the secondary's cord is pulled`, () => survivesCordOf('secondary')],
