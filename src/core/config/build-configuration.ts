@@ -120,7 +120,6 @@ export function effectiveTuning(parsed: ParsedDirectives): Tuning {
   return {
     ...settings,
     ...(directiveValue(parsed, 'status_exit_code') === 'zero' ? { statusExitCode: 'zero' } : {}),
-    ...(parsed.scalars.has('fence_wait') ? { isFenceWaitSet: true } : {}),
     ...(replaced === undefined ? {} : { replacedUuids: String(replaced).toLowerCase() }),
     monitoring: {
       intervalMs: numberValue(parsed, 'monitor_interval'),

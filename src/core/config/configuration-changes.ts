@@ -115,8 +115,6 @@ function linesOf(configuration: Configuration): string[] {
     ...alertLines(alertingOfFiles(configuration)),
     ...trackingLines(configuration.tracking, configuration.localNode),
     ...Object.entries(tuning)
-      // Setting `fence_wait` to its default value is a change too.
-      .filter(([setting]) => setting !== (tuning.isFenceWaitSet ? 'isFenceWaitSet' : 'fenceWaitMs'))
       .map(([setting, value]) => `${directiveNameOf(setting)} ${textOf(value)}`)
       .filter((line) => !named.has(nameOf(line))),
   ];

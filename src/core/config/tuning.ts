@@ -40,8 +40,6 @@ export interface Tuning extends TableSettings {
    * the pair.
    */
   readonly statusExitCode?: 'zero';
-  /** pairbeat.conf has `fence_wait`, which then applies to physical hosts too. */
-  readonly isFenceWaitSet?: true;
   /** The value of `replaced_uuids`, in lower case. */
   readonly replacedUuids?: string;
   readonly monitoring: MonitoringOptions;

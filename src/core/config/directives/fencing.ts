@@ -51,7 +51,7 @@ export const fencingDirectives = [
     usage: 'time',
     default: String(defaultFenceWaitMs / 1000),
     summary:
-      "With a witness and a fence device: the longest time for which a takeover waits for devices that are still working, counted from the start of the fencing. After that, the end of the peer's lease is enough. Only a device ends a paused virtual machine, so choose it longer than the hypervisor takes. Without this line, a takeover from a physical host does not wait.",
+      "With a witness and a fence device: the longest time for which a takeover waits for devices that are still working, counted from the start of the fencing. After that, the end of the peer's lease is enough. Only a device ends a paused virtual machine, so choose it longer than the hypervisor takes. With the default, a takeover from a physical host does not wait. Any other value applies to such a host too.",
   },
   {
     ...common,

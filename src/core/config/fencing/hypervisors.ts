@@ -1,5 +1,6 @@
 /** Recognizes the fence devices whose target is a virtual machine or a container, which can be paused. */
 import type { Configuration } from '../configuration.ts';
+import { defaultFenceWaitMs } from '../directives/fencing.ts';
 import { type FenceDevice, fenceProgramOf } from './fence-device.ts';
 
 /** How the names of these agents and plugins begin, after `fence_`. */
@@ -15,4 +16,4 @@ const actsOnGuest = (device: FenceDevice): boolean =>
 
 /** Returns whether a takeover from a peer that says it is physical need not wait for the devices. */
 export const trustsPhysicalPeer = ({ fencing, tuning }: Configuration): boolean =>
-  tuning.isFenceWaitSet !== true && fencing !== undefined && !fencing.devices.some(actsOnGuest);
+  tuning.fenceWaitMs === defaultFenceWaitMs && fencing !== undefined && !fencing.devices.some(actsOnGuest);

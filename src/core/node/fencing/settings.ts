@@ -14,7 +14,7 @@ export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
   readonly devices: readonly FenceDeviceSettings[];
   /** Neither a device nor the CIB asks for fencing. These settings exist only because the pair has a witness. */
   readonly isWitnessOnly?: true;
-  /** `fence_wait` is not set, and no device is a hypervisor's. So the peer's word that it is physical ends the wait. */
+  /** `fence_wait` has its default, and no device is a hypervisor's. So the peer's word that it is physical ends the wait. */
   readonly trustsPhysicalPeer?: true;
   /** The devices that act on this node and may fence storage, so that it must unfence itself with them. */
   readonly ownDevices?: readonly OwnDeviceSettings[];

@@ -22,8 +22,7 @@ describe.each(settingDirectives)('the directive $name', (directive) => {
   const changed = configurationWith(`${settingLine(directive, value)}\n`);
 
   it('changes its own setting and no other', () => {
-    const mark = directive.name === 'fence_wait' ? { isFenceWaitSet: true } : {};
-    expect(changed.tuning).toEqual({ ...defaults.tuning, [directive.setting]: value, ...mark });
+    expect(changed.tuning).toEqual({ ...defaults.tuning, [directive.setting]: value });
   });
 
   it('is applied by a reload unless it needs a restart', () => {
