@@ -26,8 +26,20 @@ const parseList: JsonParser<{ readonly data: readonly Fields[] }> = jsonParser({
   properties: { data: { type: 'array', items: { type: 'object' } } },
 });
 
-export const passwordScriptOf = (input: AgentInput): string | undefined =>
-  input['password_script'] ?? input['passwd_script'];
+export const needsShell =
+  'its password_script needs a shell, so a hibernated guest cannot be ruled out. Put that command into an executable file, and name the file as password_script';
+
+const wordPart = /[\w/.,:@+=%-]|'([^']*)'|"([^"$`\\]*)"/g;
+const word = new RegExp(`(?:${wordPart.source})+`, 'g');
+
+/** Returns no words without a script, and undefined if it is more than a program with literal arguments. */
+export function passwordCommandOf(input: AgentInput): string[] | undefined {
+  const script = (input['password_script'] ?? input['passwd_script'] ?? '').trim();
+  if (/^\w+=/.test(script) || script.replace(word, '').trim() !== '') return undefined;
+  return (script.match(word) ?? []).map((text) =>
+    text.replace(wordPart, (plain, single?: string, double?: string) => single ?? double ?? plain),
+  );
+}
 
 export function guestOf(id: string, fields: Fields): Guest {
   const lock = typeof fields['lock'] === 'string' ? fields['lock'] : undefined;
@@ -82,7 +94,7 @@ export async function readGuests(
 }
 
 async function passwordOf(input: AgentInput, run: FenceRun): Promise<string> {
-  const [file, ...args] = passwordScriptOf(input)?.split(/\s+/) ?? [];
+  const [file, ...args] = passwordCommandOf(input) ?? [];
   if (file === undefined) return input['password'] ?? input['passwd'] ?? '';
   const end = await run.call({ file, args });
   if (end.kind !== 'exited') throw new Error('its password script could not be run');

@@ -137,11 +137,27 @@ it('powers a guest on although the first reading fails', async () => {
   expect(await ask({ switchOn: true })).toMatchObject({ ok: true });
 });
 
-it('keeps fencing with a password that only a shell can get, but starts nothing', async () => {
-  const { bench, ask } = await guest(true, {}, { password_script: 'cat /a | head -1' });
-  expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed' });
-  expect(await ask({ switchOn: true })).toMatchObject({ ok: false, detail: expect.stringContaining('needs a shell') });
-});
+it.each(['cat /a | head -1', 'echo "$PASSWORD"', 'HOME=/root pass pve', "echo 'open", 'cat ~/password'])(
+  'switches and confirms nothing, and fails its periodic test, if only a shell can run the password script %s',
+  async (script) => {
+    const { bench } = await guest(false, hibernated(), { password_script: script });
+    const detail = expect.stringContaining('needs a shell');
+    expect(await bench.fence('off')).toMatchObject({ outcome: 'failed', detail });
+    const test = await bench.fencer.probe({ device: 'fence_pve', target, timeoutMs: 60_000 });
+    expect(test).toMatchObject({ ok: false, detail });
+    expect(bench.lines('actions')).toEqual([]);
+  },
+);
+
+const quotedPassword = `'${devicePassword.replace("'", `'"'"'`)}'`;
+
+it.each([`/usr/bin/printf "%s" ${quotedPassword}`, `/bin/sh -c 'printf %s "$0" | cat' ${quotedPassword}`])(
+  'examines the guest with the quoted password script %s',
+  async (script) => {
+    const { bench } = await guest(false, hibernated(), { password_script: script });
+    expect(await bench.fence('off')).toMatchObject({ outcome: 'failed', detail: remedy });
+  },
+);
 
 it.each([
   ['plug', { problem: { code: 'fencing-proxmox-agent-old' } }],
