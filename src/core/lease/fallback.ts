@@ -11,6 +11,8 @@ import type { FallbackStage } from './view.ts';
 
 /** A restart of the witness or an election in etcd is over sooner. */
 const awayAfterUs = 5 * usPerSecond;
+/** A host that has just booted may be slow, or lack its route or DNS. A fallback would not cover a pulled cord. */
+const firstAnswerUs = 30 * usPerSecond;
 /** This spans one of the polls that test etcd's writes, and keeps the pair from following a witness that flaps. */
 const backAfterUs = 10 * usPerSecond;
 
@@ -45,7 +47,9 @@ function trackOutage(step: LeaseStep): void {
   const sinceUs = isTogether(step) ? outage.sinceUs : nowUs;
   const isUsable = failures === 0 && holder === 'nobody' && acceptsSource(state, observed);
   const usableSinceUs = isUsable ? (outage.usableSinceUs ?? nowUs) : undefined;
-  const isLong = outage.isLong || (problem !== undefined && nowUs >= sinceUs + awayAfterUs);
+  const isStarting = holder === undefined && state.exchange.received?.flags.includes('noWitness') !== true;
+  const patienceUs = isStarting ? firstAnswerUs : awayAfterUs;
+  const isLong = outage.isLong || (problem !== undefined && nowUs >= sinceUs + patienceUs);
   // The time since the last answered request does not count, because the witness may have failed in it.
   const isOver = usableSinceUs !== undefined && (witness.last?.askedUs ?? 0) >= usableSinceUs + backAfterUs;
   witness.outage = isOver ? undefined : { sinceUs, isLong, usableSinceUs };

@@ -40,6 +40,7 @@ const mutants: readonly Mutant[] = [
   },
   { name: 'no device needs to work', file, find: "'deviceWorks') > 0", replace: "'deviceWorks') >= 0" },
   { name: 'a short outage is enough', file, find: 'awayAfterUs = 5 *', replace: 'awayAfterUs = 0 *' },
+  { name: 'a booting host gets no more time', file, find: 'firstAnswerUs = 30 *', replace: 'firstAnswerUs = 5 *' },
   { name: 'an outage during a split counts', file, find: 'outage.sinceUs : nowUs', replace: 'outage.sinceUs : 0' },
   { name: 'one answer ends it', file, find: 'backAfterUs = 10 *', replace: 'backAfterUs = 0 *', test: simulated },
   { name: 'a node binds itself during a split', file, find: '?.atUs === state.nowUs', replace: ' !== undefined' },

@@ -71,6 +71,7 @@ it.each<[boolean, string, Change[]]>([
   expect(settled(...changes).state.record.awayWitness).toBe(ends ? undefined : 'w');
 });
 
+const failingFor = (us: number): Change[] => [unreachable, outage({ sinceUs: nowUs - us })];
 const usableFor = (us: number): Change => ({
   witness: {
     ...outage({ isLong: true, usableSinceUs: nowUs - us }).witness,
@@ -82,7 +83,10 @@ const usableFor = (us: number): Change => ({
 it.each<[boolean | undefined, string, Change[]]>([
   [undefined, 'the witness has not failed', []],
   [false, 'it has just failed', [unreachable]],
-  [true, 'it has failed for 5 s', [unreachable, outage({ sinceUs: nowUs - 5e6 })]],
+  [true, 'it has failed for 5 s', [answered('nobody'), ...failingFor(5e6)]],
+  [false, 'a new daemon has had no answer for less than 30 s', failingFor(30e6 - 1)],
+  [true, 'a new daemon has had no answer for 30 s', failingFor(30e6)],
+  [true, 'it has had none for 5 s, and its peer has none either', [...failingFor(5e6), peer(['noWitness'])]],
   [false, 'the peer was away too', [unreachable, outage({}), apart]],
   [false, 'it answers again', [outage({})]],
   [true, 'it has been usable for less than 10 s', [usableFor(10e6 - 1)]],

@@ -21,9 +21,34 @@ function withWitness(pair: WitnessedPair, isReachable: boolean, forMs = 14_000):
   return pair.run(forMs);
 }
 
+function bootedWithoutWitness(cutOff: readonly (typeof names)[number][]): WitnessedPair {
+  const pair = pairWith();
+  for (const name of cutOff) pair.powerOff(name);
+  pair.run(8000);
+  pair.reachesWitness = (name) => !cutOff.includes(name);
+  for (const name of cutOff) pair.powerOn(name);
+  return pair.run(15_000);
+}
+
+describe('a pair falls back after a boot', () => {
+  it('if the host does not reach the witness for half a minute', () => {
+    expect(bound(bootedWithoutWitness(['node2']).run(25_000))).toEqual([]);
+  });
+
+  it('as soon as usual if neither host reaches the witness', () => {
+    expect(bound(bootedWithoutWitness(names))).toEqual([]);
+  });
+});
+
 describe('a pair keeps its leases', () => {
   it('through a short outage of the witness', () => {
     expect(bound(withWitness(withWitness(pairWith(), false, 4000), true, 7000))).toEqual(names);
+  });
+
+  it('while a host that has booted is slow to reach the witness', () => {
+    const pair = bootedWithoutWitness(['node2']).run(10_000);
+    expect(bound(pair)).toEqual(names);
+    expect(bound(withWitness(pair, true, 30_000))).toEqual(names);
   });
 
   it('if the witness returns together with the links', () => {
