@@ -15,6 +15,7 @@ create function node() returns text security definer language sql as $$ select p
 
 const pauseMs: number = 20;
 const poolPauseMs: number = 500;
+const newClientMs: number = 200;
 const reconnectMs: number = 200;
 const connectTimeoutMs: number = 500;
 
@@ -43,6 +44,28 @@ export class Clients {
       void this.#stayConnected(serviceAddress, (session) => this.#write(session, serviceAddress, poolPauseMs));
   }
 
+  /**
+   * Returns whether each request during `work` has succeeded. One client keeps its connection, and others connect for a
+   * single write. None repeats a request, and none gives up on a slow host before `patienceMs`.
+   */
+  async requestsDuring(work: () => Promise<unknown>, patienceMs: number): Promise<boolean[]> {
+    const writeOnce = async (): Promise<boolean> => {
+      const session = new Session(serviceAddress, patienceMs);
+      const isWritten = (await session.logIn('client')) && (await this.#insert(session, serviceAddress));
+      session.close();
+      return isWritten;
+    };
+    const kept = new Session(serviceAddress, patienceMs);
+    let latest = kept.logIn('client');
+    const requests = [latest];
+    const timer = setInterval(() => {
+      latest = latest.then(() => this.#insert(kept, serviceAddress));
+      requests.push(latest, writeOnce());
+    }, newClientMs);
+    await work().finally(() => clearInterval(timer));
+    return Promise.all(requests).finally(() => kept.close());
+  }
+
   stop(): void {
     this.#isStopped = true;
     for (const session of this.#sessions) session.close();
@@ -63,14 +86,16 @@ export class Clients {
 
   async #write(session: Session, address: string, meanPauseMs = pauseMs): Promise<void> {
     while (!session.isClosed && !(await isWritable(session))) await sleep(meanPauseMs);
-    for (;;) {
-      const [number, sentAtMs] = [++this.#lastNumber, performance.now()];
-      const setting = this.commitsLocally ? 'set local synchronous_commit = local; ' : '';
-      const node = (await session.query(`${setting}insert into ledger values (${number}) returning node()`))?.[0];
-      if (node === undefined) return;
-      this.acknowledged.push({ number, node, address, sentAtMs });
-      await sleep(Math.random() * 2 * meanPauseMs);
-    }
+    while (await this.#insert(session, address)) await sleep(Math.random() * 2 * meanPauseMs);
+  }
+
+  /** Returns whether the server has acknowledged the write. */
+  async #insert(session: Session, address: string): Promise<boolean> {
+    const [number, sentAtMs] = [++this.#lastNumber, performance.now()];
+    const setting = this.commitsLocally ? 'set local synchronous_commit = local; ' : '';
+    const node = (await session.query(`${setting}insert into ledger values (${number}) returning node()`))?.[0];
+    if (node !== undefined) this.acknowledged.push({ number, node, address, sentAtMs });
+    return node !== undefined;
   }
 
   async #probe(session: Session, node: string, intervalMs: number): Promise<void> {

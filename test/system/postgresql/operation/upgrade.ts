@@ -20,6 +20,8 @@ import {
 
 /** A finding may need several runs of its check. */
 const findingsMs: number = 65_000;
+/** A new daemon has monitored every resource after this time. */
+const watchMs: number = 20_000;
 
 export function releaseUpgradeStory(site: Site): Story {
   const [node1, node2] = site.hosts;
@@ -30,9 +32,16 @@ export function releaseUpgradeStory(site: Site): Story {
     const servers = (): Promise<string[]> =>
       site.both((each) => sql(each, 'select pg_postmaster_start_time(), pg_is_in_recovery()'));
     const before = await servers();
-    await site.upgradeRunning(host, patienceMs);
+    const requests = await database.clients.requestsDuring(async () => {
+      await site.upgradeRunning(host, patienceMs);
+      await database.recovers();
+      await becomeActive(host, dumpTimer);
+      await sleep(watchMs);
+    }, patienceMs);
+    const failed = requests.filter((hasSucceeded) => !hasSucceeded).length;
+    console.log(`        ${failed} of ${requests.length} requests failed`);
+    assert.equal(failed, 0);
     await database.recovers();
-    await becomeActive(host, dumpTimer);
     assert.deepEqual(await servers(), before);
   }
 
@@ -43,7 +52,8 @@ export function releaseUpgradeStory(site: Site): Story {
       await site.syncSetUp();
       await recoversWithoutFindings(database);
     },
-    "the upgrade of the replica's node restarts no server, and starts the backup timer": () => upgrade(node2),
+    "the upgrade of the replica's node fails no request, restarts no server, and starts the backup timer": () =>
+      upgrade(node2),
     'no unit starts the server there': async () => {
       await unitsStartNoServer(node2);
       await systemctl(node2, 'reset-failed');
@@ -53,7 +63,7 @@ export function releaseUpgradeStory(site: Site): Story {
       await move(database);
       await move(database);
     },
-    "the upgrade of the primary's node restarts no server": () => upgrade(node1),
+    "the upgrade of the primary's node fails no request, and restarts no server": () => upgrade(node1),
     'one command finishes the upgrade, loses no acknowledged row, and leaves no finding': async () => {
       await finishUpgrade(site, node2);
       await recoversWithoutFindings(database);
