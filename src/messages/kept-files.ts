@@ -28,6 +28,8 @@ export const keptFileMessages = {
         special: 'it is a device, a FIFO or a socket',
         mount: 'it is a mount point inside a copied folder',
         acl: 'it has an access control list, which a copy would lose',
+        capability:
+          'it has file capabilities, which a copy would lose (a unit can grant them with AmbientCapabilities=)',
         setuid: 'it has the setuid or setgid bit',
         hardLink: 'it is a hard link in a folder that another user can change',
         database: 'it belongs to a database, which needs replication',

@@ -75,11 +75,19 @@ export function readTree(path: string, contents: Contents = new Map(), syncs = f
   };
 }
 
+/** A default list of this size names no user or group, and only sets the mode of new files. */
+const plainAclBytes = 28;
+
 /** Returns undefined for a folder. */
 function readOpened(path: string, { status, parent }: Visited, opened: number): Buffer | undefined {
   const refuse = (reason: string): Obstacle => new Obstacle('kept-files-entry-refused', { path, reason });
-  if ((libc()?.getxattr(descriptorPath(opened), 'system.posix_acl_access', null, 0) ?? 0) > 0) throw refuse('acl');
-  if (status.isDirectory()) return undefined;
+  const sizeOf = (attribute: string): number => libc()?.getxattr(descriptorPath(opened), attribute, null, 0) ?? 0;
+  if (sizeOf('system.posix_acl_access') > 0) throw refuse('acl');
+  if (status.isDirectory()) {
+    if (sizeOf('system.posix_acl_default') > plainAclBytes) throw refuse('acl');
+    return undefined;
+  }
+  if (sizeOf('security.capability') > 0) throw refuse('capability');
   if ((status.mode & 0o6000) !== 0) throw refuse('setuid');
   if (status.nlink > 1 && otherWriter(fstatSync(parent)) !== undefined) throw refuse('hardLink');
   const isSame = (): boolean => {

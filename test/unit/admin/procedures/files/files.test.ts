@@ -24,10 +24,11 @@ import type { CheckContext, CheckResult } from '../../../../../src/readiness/che
 import { writeDataFolders } from '../../../../../src/readiness/data/record.ts';
 import { filesCheck, keptFileTest } from '../../../../../src/readiness/host/files-check.ts';
 import * as sandbox from '../../../../../src/readiness/sandbox/sandbox.ts';
-import { rootOverlay } from '../../../../support/abilities.ts';
+import { ability, rootOverlay } from '../../../../support/abilities.ts';
 import { needs } from '../../../../support/needs.ts';
 import { TaskRuns } from '../../../../support/task-runs.ts';
 import { removeTemporaryDirectories } from '../../../../support/temporary-directory.ts';
+import { bindCapability, canSetAttributes, namedAcl, plainAcl, setAttribute } from './attributes.ts';
 import { type Node, TwoHosts } from './two-hosts.ts';
 
 // The files of a test are complete when its command begins, so the command need not wait a second for more.
@@ -391,6 +392,60 @@ describe('the copying in the background', () => {
     shell('node2', command);
     expect(await hosts.sync()).toEqual([expected]);
     expect(hosts.read('node1')).toEqual(first);
+  });
+
+  describe('with extended attributes', () => {
+    needs(ability('a file system and the right to set capabilities and access control lists', canSetAttributes));
+
+    it.each([
+      ['key', 'security.capability', bindCapability, 'capability'],
+      ['key', 'system.posix_acl_access', namedAcl, 'acl'],
+      ['conf', 'system.posix_acl_default', namedAcl, 'acl'],
+    ])('refuses %s with %s on either host', async (name, attribute, value, reason) => {
+      hosts.write('node1', { 'site/key': 'key 2' });
+      for (const node of ['node2', 'node1'] as const) {
+        setAttribute(hosts.path(node, `site/${name}`), attribute, value);
+        expect(await hosts.sync()).toEqual([`entry-refused ${reason} ${node}`]);
+      }
+      expect(hosts.read('node2')).toEqual(first);
+    });
+
+    it('copies a folder whose default list only sets the mode of new files', async () => {
+      setAttribute(hosts.path('node1', 'site/conf'), 'system.posix_acl_default', plainAcl);
+      hosts.write('node1', { 'site/conf/new': 'new' });
+      expect(await hosts.sync()).toEqual([]);
+      expectBoth({ ...first, 'site/conf/new': 'new' });
+    });
+  });
+
+  describe('the modification time of a copy', () => {
+    const timeOn = (node: Node, name: string): number => fs.statSync(hosts.path(node, `site/${name}`)).mtimeMs;
+
+    it("is the sender's, and is no change on the receiver", async () => {
+      shell('node1', 'echo 2 >site/key; echo 2 >site/old; touch -d @1000.5 site/old; chmod 600 site/cert');
+      expect(await hosts.sync()).toEqual([]);
+      for (const name of ['key', 'old', 'cert', 'conf/main'])
+        expect(timeOn('node2', name), name).toBeCloseTo(timeOn('node1', name), 1);
+      for (const node of ['node1', 'node2'] as const) {
+        hosts.write(node, { 'site/old': node });
+        expect(await hosts.sync()).toEqual([]);
+        expectBoth({ ...first, 'site/key': '2\n', 'site/old': node });
+      }
+    });
+
+    it('is never in the future, where it would look like an edit', async () => {
+      shell('node1', 'echo 2 >site/key; touch -d tomorrow site/key');
+      expect(await hosts.sync()).toEqual([]);
+      expect(timeOn('node2', 'key')).toBeLessThanOrEqual(Date.now());
+    });
+
+    it('is later than that of the replaced content, so that a reload does not skip it', async () => {
+      shell('node1', 'echo old >site/key; touch -d @1000 site/key');
+      const replacedMs = timeOn('node2', 'key');
+      await keep('node1');
+      expectBoth({ ...first, 'site/key': 'old\n' });
+      expect(timeOn('node2', 'key')).toBeGreaterThan(replacedMs);
+    });
   });
 
   it('stops after remove files, which leaves the files', async () => {
