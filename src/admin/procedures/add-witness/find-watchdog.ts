@@ -50,7 +50,9 @@ export async function findWatchdog(
   const all = numbered.length === 0 && existsSync(`${root}/dev/watchdog`) ? ['watchdog'] : numbered;
   const records = new TestRecords(createDurableFiles(root + defaultDirectories.stateDir), machineIdentity(root));
   await records.open();
-  const name = named || (device === watchdogLink ? bestOf(all, records, root) : undefined);
+  const hasFailed = (one: string): boolean => records.doubtAbout(describe(one, root).driver) === 'test-failed';
+  const isChosen = device === watchdogLink && (named === '' || hasFailed(named));
+  const name = isChosen ? bestOf(all, records, root) : named || undefined;
   const isFirst = all.length === 0 && /^\/dev\/watchdog0?$/.test(device);
   if (name === undefined && device !== watchdogLink && !isFirst) return failure('witness-watchdog-missing', { device });
   let isOpen = false;

@@ -61,7 +61,8 @@ export const witnessSteps: StepTable<WitnessSteps> = {
         if (!found.ok) return found;
         const prepared = preparedWatchdog();
         const isPrepared = !hasSystemd(runDir) || (prepared === device && preparationFaults(device).length === 0);
-        return success({ found: found.value, prepared, isReady: isArmed && isPrepared });
+        const isReady = isArmed && isPrepared && watchdog.doubt !== 'test-failed';
+        return success({ found: found.value, prepared, isReady });
       },
       async prepare({ device }) {
         if (!hasSystemd(runDir)) return success(undefined);

@@ -40,7 +40,21 @@ export function chooseDevice(option: string | undefined, status: StatusReport): 
 const devicesLine =
   'The fence devices stay in use. One that answers shortens that time. For a virtual machine, one that hangs adds up to fence_wait.';
 
-function hostLine({ node, found, prepared, present }: WitnessPlan['hosts'][number], device?: string): string[] {
+type Host = WitnessPlan['hosts'][number];
+
+/** The link gets another driver after a failed test, but the agent host keeps the device that it has opened. */
+const awaitsReboot = ({ found, present }: Host, device?: string): boolean =>
+  found !== undefined && found.doubt === undefined && present?.doubt === 'test-failed' && present.device === device;
+
+export const rebootLines = ({ hosts, watchdog }: Pick<WitnessPlan, 'hosts' | 'watchdog'>): string[] =>
+  hosts
+    .filter((host) => awaitsReboot(host, watchdog))
+    .map(
+      ({ node }) =>
+        `Reboot ${node} afterwards. Until then it keeps the watchdog that has failed its test, on which the peer does not rely.`,
+    );
+
+function hostLine({ node, found, prepared, present }: Host, device?: string): string[] {
   const { doubt } = found ?? present ?? {};
   if (doubt !== undefined)
     return [`The watchdog of ${node} ${doubtClauses[doubt]}, so the peer will not rely on it. ${doubtAdvice[doubt]}`];
@@ -63,7 +77,8 @@ export function describePlan({ witness, former, watchdog, hosts, deadtimeMs, ...
   const enforcement: Enforcement = plan.hasOnlyAddresses
     ? { kind: 'lifetime' }
     : { kind: 'watchdog', timeoutMs: 1000 * Math.max(...resets) };
-  const isEnforced = plan.hasOnlyAddresses || resets.length === hosts.length;
+  const reboots = rebootLines({ hosts, watchdog });
+  const isEnforced = plan.hasOnlyAddresses || (resets.length === hosts.length && reboots.length === 0);
   const failoverMs = isEnforced ? worstFailoverMs(deadtimeMs, enforcement, witness.kind === 'etcd') : undefined;
   const choice = plan.hasOnlyAddresses
     ? 'The pair has only addresses, which the kernel removes in time, so it needs no watchdog. If you will add a service, use "--watchdog auto".'
@@ -71,6 +86,7 @@ export function describePlan({ witness, former, watchdog, hosts, deadtimeMs, ...
   const lines = [
     `The witness is ${witness.kind} at ${witness.addresses.join(', ')}, where the pair has the name ${witness.name}.`,
     ...hosts.flatMap((host) => hostLine(host, watchdog)),
+    ...reboots,
     ...(watchdog === undefined
       ? hosts.every(({ present }) => present)
         ? []

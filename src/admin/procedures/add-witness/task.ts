@@ -21,7 +21,7 @@ import { testPort } from '../witness/server-access.ts';
 import type { WitnessAccess } from '../witness/steps.ts';
 import { sameFiles, withCredentials, withDirective } from '../witness/witness-files.ts';
 import { type Stage, type Stages, witnessSteps } from './host-steps.ts';
-import { chooseDevice, describePlan, failoverLine, type WitnessPlan } from './plan.ts';
+import { chooseDevice, describePlan, failoverLine, rebootLines, type WitnessPlan } from './plan.ts';
 
 export type WitnessRequest = Pick<AddOptions, 'kind' | 'addresses' | 'name' | 'watchdog' | 'qnetdLogin'>;
 type Given = AddOptions['given'];
@@ -198,7 +198,7 @@ export const addWitnessTask = (given: Given = {}): Task<WitnessRequest, WitnessP
   check: async (request, context) => located(context, await check(request, given, context)),
   describe: describePlan,
   steps: (plan, context) => steps(plan, given, context),
-  async report({ watchdog }, context) {
+  async report({ watchdog, hosts }, context) {
     const { lines, data } = await reportProtection(context, 'PROTECTED');
     const status = await context.pair.status();
     const witness = status.ok && isWitnessInEffect(status.value) ? status.value.witness : undefined;
@@ -208,6 +208,7 @@ export const addWitnessTask = (given: Given = {}): Task<WitnessRequest, WitnessP
       lines: [
         ...lines,
         ...(failoverMs ? [failoverLine(failoverMs, witness?.fenceWaitMs)] : []),
+        ...rebootLines({ hosts, watchdog }),
         ...findings.map((text) => `Warning: ${text}.`),
         ...(watchdog === undefined
           ? []

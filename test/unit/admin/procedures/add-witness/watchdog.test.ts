@@ -6,6 +6,8 @@ import { findWatchdog } from '../../../../../src/admin/procedures/add-witness/fi
 import { chooseDevice, describePlan, type WitnessPlan } from '../../../../../src/admin/procedures/add-witness/plan.ts';
 import type { RunProgram } from '../../../../../src/admin/procedures/init/systemd.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
+import { createDurableFiles } from '../../../../../src/io/files/durable-file.ts';
+import { machineIdentity } from '../../../../../src/io/system/watchdog-facts.ts';
 import { watchdogCheck, watchdogFiles, watchdogLink } from '../../../../../src/readiness/host/watchdog-check.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { healthy } from '../../../cli/fixtures.ts';
@@ -114,6 +116,23 @@ describe('findWatchdog', () => {
     expect(await find(device)).toMatchObject({ value: { doubt: 'no-magic-close' } });
   });
 
+  it('gives the link another driver after a failed test, but keeps a device that the user has named', async () => {
+    addDevice(0, 'iTCO_wdt', 'iTCO_wdt');
+    link(watchdogLink, 'watchdog0');
+    hold(77, 'node', '/dev/watchdog0');
+    const test = { atMs: 1, bootId: '', timeoutSeconds: 3, limitMs: 6000, driver: 'iTCO_wdt', outcome: 'failed' };
+    const results = [{ ...test, machine: machineIdentity(root).id }];
+    await createDurableFiles(`${root}/var/lib/heartbeat`).write(
+      'watchdog-tests.json',
+      Buffer.from(JSON.stringify({ results })),
+    );
+    const match = 'ATTR{identity}=="Software Watchdog"';
+    expect(await find()).toMatchObject({ value: { modules: ['softdog'], match, doubt: undefined } });
+    addDevice(1, 'i6300ESB timer', 'i6300esb');
+    expect(await find()).toMatchObject({ value: { modules: ['i6300esb'] } });
+    expect(await find('/dev/watchdog0')).toMatchObject({ value: { modules: ['iTCO_wdt'], doubt: 'test-failed' } });
+  });
+
   it('accepts a missing path only if softdog will get it', async () => {
     expect(await find('/dev/watchdog')).toMatchObject({ value: { modules: ['softdog'] } });
     expect(await find('/dev/watchdog1')).toMatchObject({ problem: { code: 'witness-watchdog-missing' } });
@@ -158,6 +177,14 @@ describe('the plan', () => {
     const text = textOf(watchdogLink, { found }, { found: { ...found, doubt: 'test-failed' } });
     expect(text).toContain('The watchdog of node2 did not reset its machine');
     expect(text).not.toContain('at most');
+  });
+
+  it('asks for a reboot while the agent host holds the driver that has failed, and promises no time', () => {
+    const present = { device: watchdogLink, state: 'armed', doubt: 'test-failed' };
+    const text = textOf(watchdogLink, { found }, { found, present });
+    expect(text).toMatch(/node2 uses softdog.* Reboot node2/);
+    expect(text).not.toMatch(/at most|Reboot node1/);
+    expect(textOf('/dev/watchdog1', { found }, { found, present })).toContain('at most');
   });
 
   it('advises another driver only while the link has none', () => {
