@@ -212,10 +212,10 @@ export async function discardUnused(pair: RunningPair): Promise<Result<unknown>>
     : cib;
 }
 
-/** Returns the devices that each node has apart from those of `pairbeat add fencing`. */
-export async function listOtherDevices(pair: RunningPair): Promise<Result<readonly string[][]>> {
+/** Returns the devices that each node has apart from those of `pairbeat add fencing`, or from those of `idsOf`. */
+export async function listOtherDevices(pair: RunningPair, idsOf = ownIdsOf): Promise<Result<readonly string[][]>> {
   const listed = await onBoth(pair, fencingSteps, (on) => on.listDevices({}));
-  const own = pair.nodes.flatMap(ownIdsOf);
+  const own = pair.nodes.flatMap(idsOf);
   return listed.ok
     ? success(listed.value.map((names) => names.filter((name) => !name.split('+').every((id) => own.includes(id)))))
     : listed;

@@ -19,7 +19,14 @@ import {
 import { discardUnused, listOtherDevices } from './host-steps.ts';
 import { reportProtection } from './protection.ts';
 
+export interface RemovalRequest {
+  /** Only the devices of this fence agent are removed. */
+  readonly agent?: string;
+}
+
 interface RemovalPlan {
+  /** Without this list, all devices of `pairbeat add fencing` are removed. */
+  readonly only?: readonly string[] | undefined;
   readonly former: FencingSetup;
   /** What protects the pair afterwards, in words. */
   readonly remaining?: string | undefined;
@@ -35,17 +42,31 @@ const resourceWithData = ({ configuration }: Cib): string | undefined =>
 
 const namesOf = ({ devices }: FencingSetup): string[] => devices.map(({ id }) => id);
 
-export const removeFencing: Task<object, RemovalPlan> = {
+const idsAmong =
+  (only: RemovalPlan['only']) =>
+  (node: string): string[] =>
+    ownIdsOf(node).filter((id) => only?.includes(id) ?? true);
+
+export const removeFencing: Task<RemovalRequest, RemovalPlan> = {
   name: 'remove fencing',
   question: 'Remove the fence devices?',
-  async check(_, { pair }) {
+  async check({ agent }, { pair }) {
     const [cib, status] = await Promise.all([pair.readCib(), pair.status()]);
     if (!cib.ok) return cib;
     if (!status.ok) return status;
-    const read = readSetup(cib.value, pair.nodes, ownIdsOf);
+    const all = readSetup(cib.value, pair.nodes, ownIdsOf);
+    if (!all.ok) return all;
+    const { devices } = all.value;
+    const only = agent === undefined ? undefined : devices.filter(({ type }) => type === agent).map(({ id }) => id);
+    if (only?.length === 0 && devices.length > 0) {
+      const used = [...new Set(devices.map(({ type }) => type))].join(' and ');
+      const lines = [`No device from "pairbeat add fencing" uses ${agent}. They use ${used}.`];
+      return success({ unchanged: { lines, data: { removed: [] } } });
+    }
+    const read = readSetup(cib.value, pair.nodes, idsAmong(only));
     if (!read.ok) return read;
     const former = read.value;
-    const listed = await listOtherDevices(pair);
+    const listed = await listOtherDevices(pair, idsAmong(only));
     if (!listed.ok) return listed;
     const others = [...new Set(listed.value.flat())];
     if (former.devices.length === 0) {
@@ -62,7 +83,7 @@ export const removeFencing: Task<object, RemovalPlan> = {
     const resource = !staysProtected && isEnabled(former) ? resourceWithData(cib.value) : undefined;
     const [volume] = volumesIn(cib.value);
     return resource === undefined
-      ? success({ plan: { former, remaining } })
+      ? success({ plan: { only, former, remaining } })
       : failure('fencing-still-needed', { resource, ...(volume && { volume: volume.id }) });
   },
   describe: ({ former, remaining }) => ({
@@ -78,15 +99,15 @@ export const removeFencing: Task<object, RemovalPlan> = {
     ],
     data: { removed: namesOf(former) },
   }),
-  steps({ former, remaining }, { pair }) {
+  steps({ only, former, remaining }, { pair }) {
     // As after `pairbeat init`, the next protection turns fencing on again.
     const off = { enabled: 'false', whenReady: isEnabled(former) ? former.whenReady && 'true' : former.whenReady };
     const setup = { ...former, devices: [], constraints: [], ...(remaining === undefined && off) };
     return [
       {
         title: `Remove ${namesOf(former).join(' and ')}`,
-        perform: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, setup, ownIdsOf)),
-        undo: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, former, ownIdsOf)),
+        perform: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, setup, idsAmong(only))),
+        undo: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, former, idsAmong(only))),
       },
       {
         title: 'Delete the credentials on both nodes',

@@ -53,16 +53,19 @@ function errorIn(words: readonly Word[], secrets: readonly Word[], nodes: readon
   return twice && `${twice.name} is given twice. For two power supplies, write a list such as ${nodes[0]}:plug=1,2.`;
 }
 
+export const agentNamed = (type: string): string =>
+  `fence_${unquoted(type)
+    .toLowerCase()
+    .replaceAll('-', '_')
+    .replace(/^(stonith:)?fence_(agents_)?/, '')}`;
+
 export async function readAgentRequest(
   [type = '', ...operands]: readonly string[],
   flags: FencingFlags & TaskFlags,
   nodes: readonly string[],
   terminal: Terminal,
 ): Promise<Result<AgentRequest>> {
-  const agent = `fence_${unquoted(type)
-    .toLowerCase()
-    .replaceAll('-', '_')
-    .replace(/^(stonith:)?fence_(agents_)?/, '')}`;
+  const agent = agentNamed(type);
   if (!/^\w{7,70}$/.test(agent)) return usage(`The type must be ${kindNames.join(', ')} or the name of a fence agent.`);
   const reason = noProofReason(agent);
   if (reason !== undefined) return usage(`${agent} cannot fence a node, because ${noProofTexts[reason]}.`);

@@ -41,7 +41,7 @@ export const addFencing: TaskCommand<FencingFlags> = {
 export const removeFencing: TaskCommand = {
   name: 'remove fencing',
   summary: 'remove the devices of add fencing and their credentials',
-  examples: ['remove fencing'],
-  declare: () => undefined,
+  examples: ['remove fencing', 'remove fencing fence_eps'],
+  declare: (command) => command.argument('[type]', 'remove only the devices of this type or fence agent'),
   run: async (call) => (await import('./run-fencing.ts')).runRemoveFencing(call),
 };

@@ -10,13 +10,14 @@ import {
   type KindName,
   kindNames,
 } from '../../../admin/procedures/fencing/kinds/kind.ts';
-import { removeFencing } from '../../../admin/procedures/fencing/remove.ts';
+import { kinds } from '../../../admin/procedures/fencing/kinds/kinds.ts';
+import { type RemovalRequest, removeFencing } from '../../../admin/procedures/fencing/remove.ts';
 import { unquoted } from '../../../admin/procedures/settings/pasted.ts';
 import { inputBytesMax, readBounded, reasonOf } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { Terminal } from '../../common/terminal.ts';
-import { mayReset, readAgentRequest } from './fence-agent-request.ts';
+import { agentNamed, mayReset, readAgentRequest } from './fence-agent-request.ts';
 import { readPassword } from './password.ts';
 import { performTask } from './perform-task.ts';
 import type { TaskCall, TaskFlags } from './task-command.ts';
@@ -156,5 +157,11 @@ export const runAddFencing = (call: TaskCall<FencingFlags>): Promise<number> =>
         readRequest(call.operands, call.flags, pair.nodes, call.invocation.terminal),
       );
 
+export function removalOf(type: string | undefined): RemovalRequest {
+  if (type === undefined) return {};
+  const kind = kindOf(type);
+  return { agent: kind === undefined ? agentNamed(type) : kinds[kind].agent };
+}
+
 export const runRemoveFencing = (call: TaskCall): Promise<number> =>
-  performTask(call, removeFencing, () => success({}));
+  performTask(call, removeFencing, () => success(removalOf(call.operands[0])));

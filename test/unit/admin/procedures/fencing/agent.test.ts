@@ -14,7 +14,7 @@ import type { RunningPair } from '../../../../../src/admin/procedures/runner/run
 import { cibText } from '../../../../../src/admin/setup-files.ts';
 import type { Terminal } from '../../../../../src/cli/common/terminal.ts';
 import { readAgentRequest } from '../../../../../src/cli/pairbeat/tasks/fence-agent-request.ts';
-import type { FencingFlags } from '../../../../../src/cli/pairbeat/tasks/run-fencing.ts';
+import { type FencingFlags, removalOf } from '../../../../../src/cli/pairbeat/tasks/run-fencing.ts';
 import { type Result, success } from '../../../../../src/core/base/result.ts';
 import { maskEmbeddedSecrets } from '../../../../../src/core/base/secret.ts';
 import type { Cib } from '../../../../../src/core/cib/model.ts';
@@ -59,6 +59,7 @@ class World {
   staysOff = false;
   losesPowerOn = false;
   off: string | undefined;
+  stoppedDevice: string | undefined;
   readonly machineIds: Record<string, string> = {};
   readonly cuts: string[] = [];
   /** What the CIB and the record of the task held during each cut. */
@@ -73,7 +74,8 @@ class World {
     return {
       survey: async () =>
         success({ node: self, uuid: '', macs: [], machineId: this.machineIds[self] ?? '', startsAtBoot: true }),
-      listDevices: async () => success([]),
+      listDevices: async () =>
+        success(Object.keys(devices()).filter((id) => !id.includes(self) && id !== this.stoppedDevice)),
       checkDevice: async () => success(undefined),
       discard: async ({ keep }) => {
         for (const id of this.stored.keys()) if (!keep.includes(id)) this.stored.delete(id);
@@ -281,6 +283,48 @@ it('removes the devices with their levels and secrets', async () => {
   await add('strip ip=a,b node1:plug=1 node2:plug=2');
   expect(await world.runs.run(removeFencing, {})).toMatchObject({ value: { outcome: 'done' } });
   expectUntouched();
+});
+
+const removeOnly = (type: string): Promise<Result<unknown>> => world.runs.run(removeFencing, removalOf(type));
+
+it.each(['fence_strip', 'Strip'])('"remove fencing %s" leaves the pair as it was with only its BMCs', async (type) => {
+  await add();
+  addBmcs();
+  await removeOnly(type);
+  const before = printCib(world.cib);
+  expect(Object.keys(devices())).toEqual(['fence-node1', 'fence-node2']);
+  expect(before).toContain('name="stonith-enabled" value="true"');
+  await add('strip ip=a,b node1:plug=1 node2:plug=2');
+  expect(await removeOnly(type)).toMatchObject({ value: { outcome: 'done' } });
+  expect([printCib(world.cib), world.stored.size]).toEqual([before, 0]);
+});
+
+it('removes only the BMCs by their kind, and keeps the levels and the secrets of the power strip', async () => {
+  await add('strip ip=a,b node1:plug=1 node2:plug=2');
+  const before = [devices(), levels(), 1];
+  addBmcs();
+  await removeOnly('ipmi');
+  expect([devices(), levels(), world.stored.size]).toEqual(before);
+  expect(printCib(world.cib)).toContain('name="stonith-enabled" value="true"');
+});
+
+it.each(['fence_stirp', ''])('removes nothing for the type "%s", and names the agents in use', async (type) => {
+  await add();
+  const result = await removeOnly(type);
+  expect(result).toMatchObject({ value: { outcome: 'unchanged' } });
+  expect(JSON.stringify(result)).toContain('fence_strip');
+});
+
+it('keeps the power strip of a promotable clone while a BMC is not in use', async () => {
+  await add();
+  addBmcs();
+  const clone = '<master id="db"><primitive id="pg" class="ocf" provider="heartbeat" type="Stateful"/></master>';
+  world.cib = cibOf(printCib(world.cib).replace('</resources>', `${clone}</resources>`));
+  world.stoppedDevice = 'fence-node2';
+  expect(await removeOnly('strip')).toMatchObject({ problem: { code: 'fencing-still-needed' } });
+  world.stoppedDevice = undefined;
+  expect(await removeOnly('strip')).toMatchObject({ value: { outcome: 'done' } });
+  expect(await removeOnly('ipmi')).toMatchObject({ problem: { code: 'fencing-still-needed' } });
 });
 
 it.each([1, 2, 3])('undoes everything after Ctrl-C at step %i', async (step) => {
