@@ -1,7 +1,8 @@
 /** Puts the replication of a resource (cluster-model.ts) into words, for the status, the web page and messages. */
 import type { Replication } from './cluster-model.ts';
 
-const stateText = ({ state }: Replication): string => (state === 'failed' ? 'broken' : state.replace('-', ' '));
+const stateText = ({ state, isUnprotected }: Replication): string =>
+  isUnprotected ? 'unprotected' : state === 'failed' ? 'broken' : state.replace('-', ' ');
 
 /** For example "catching up, lag 1.5 MiB". */
 export function replicationSummary(replication: Replication): string {

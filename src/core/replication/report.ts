@@ -21,6 +21,8 @@ export type ReplicationState = (typeof replicationStates)[number];
 
 export interface ReplicationReport {
   readonly state: ReplicationState;
+  /** With `failed`: nothing is wrong except that the pair has no protection, without which no replica is promoted. */
+  readonly isUnprotected?: true;
   /** The role in which the agent made the report. The report is out of date once the instance has the other role. */
   readonly role?: 'primary' | 'replica';
   readonly lagBytes?: number;
@@ -46,6 +48,7 @@ export const isRedundant = (state: ReplicationState): boolean => state === 'sync
 export function formatReplicationReport(report: ReplicationReport): string {
   const fields = {
     state: report.state,
+    protection: report.isUnprotected && 'none',
     role: report.role,
     'lag-bytes': report.lagBytes?.toFixed(0),
     'lag-seconds': report.lagSeconds?.toFixed(3),
@@ -75,6 +78,7 @@ export function parseReplicationReport(value: string, mask = (detail: string): s
   const detail = cleanDetail(mask(text));
   return {
     state,
+    ...(state === 'failed' && fields.get('protection') === 'none' && { isUnprotected: true }),
     ...((role === 'primary' || role === 'replica') && { role }),
     ...(lagBytes !== undefined && { lagBytes }),
     ...(lagSeconds !== undefined && { lagSeconds }),

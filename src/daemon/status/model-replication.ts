@@ -42,7 +42,7 @@ function withReports(node: NodeState, resource: ListedResource, mask: Mask): Lis
   return { ...resource, on: Object.fromEntries(on) };
 }
 
-type View = Pick<Replication, 'state' | 'detail' | 'reportedBy'>;
+type View = Pick<Replication, 'state' | 'isUnprotected' | 'detail' | 'reportedBy'>;
 
 /** `instances` has several entries only for a unique clone. */
 function replicationOf(resource: ListedResource, instances: readonly ListedResource[]): Replication | undefined {
@@ -59,7 +59,7 @@ function replicationOf(resource: ListedResource, instances: readonly ListedResou
   const [worst] = reports.sort(worstFirst);
   // An agent's own reason says more than a missing report.
   const gap = worst === undefined || isRedundant(worst.state) ? gapIn(resource, active) : undefined;
-  const { state, detail, reportedBy }: View = gap ?? worst ?? { state: 'unknown' };
+  const { state, isUnprotected, detail, reportedBy }: View = gap ?? worst ?? { state: 'unknown' };
   const figures = (['lagBytes', 'lagSeconds', 'progressPercent'] as const).flatMap((name) => {
     const values = reports.flatMap((report) => (report.state === state ? (report[name] ?? []) : []));
     return values.length === 0 ? [] : [[name, Math.max(...values)] as const];
@@ -69,6 +69,7 @@ function replicationOf(resource: ListedResource, instances: readonly ListedResou
     redundant: isRedundant(state),
     rejoin,
     ...Object.fromEntries(figures),
+    ...(isUnprotected && { isUnprotected }),
     ...(detail !== undefined && { detail }),
     ...(reportedBy !== undefined && { reportedBy }),
   };
@@ -82,6 +83,7 @@ function currentReport({ role, replication }: ResourceOnNode): ReplicationReport
 /** The last comparison makes both nodes choose the same report. */
 const worstFirst = (left: View, right: View): number =>
   replicationStates.indexOf(right.state) - replicationStates.indexOf(left.state) ||
+  Number(left.isUnprotected === true) - Number(right.isUnprotected === true) ||
   Number(left.detail === undefined) - Number(right.detail === undefined) ||
   compareText(left.reportedBy ?? '', right.reportedBy ?? '');
 

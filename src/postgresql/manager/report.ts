@@ -15,7 +15,7 @@ export interface ReportInputs extends Situation {
   readonly problem: string | undefined;
 }
 
-type Finding = Pick<ReplicationReport, 'state' | 'detail' | 'progressPercent'>;
+type Finding = Pick<ReplicationReport, 'state' | 'isUnprotected' | 'detail' | 'progressPercent'>;
 
 const force = '"pairbeat postgresql promote"';
 const waiting = (detail: string): Finding => ({ state: 'waiting', detail });
@@ -27,11 +27,13 @@ export const needsProtection: string =
   'PostgreSQL needs a fence device with stonith-enabled=true, or a working witness with a watchdog on both nodes. Configure one (docs/configure/protection.md).';
 export const needsClone: string =
   'PostgreSQL works only in a running pair in crm mode, as a clone with promotable=true, clone-max=2, promoted-max=1 and globally-unique=false.';
+const unprotected: Finding = { ...failed(needsProtection), isUnprotected: true };
 
 export function reportOf(inputs: ReportInputs): ReplicationReport {
   const { isPromoted } = inputs.view.session;
   const { latest } = inputs.watch;
-  const finding = obstacle(inputs) ?? (isPromoted ? ofPrimary(inputs) : ofUnpromoted(inputs));
+  const finding =
+    obstacle(inputs) ?? withProtection(inputs.pair, isPromoted ? ofPrimary(inputs) : ofUnpromoted(inputs));
   const replica = latest?.kind === 'primary' ? latest.replica : undefined;
   return {
     ...finding,
@@ -49,9 +51,12 @@ function obstacle({ pair, instance, view, problem, watch: { latest } }: ReportIn
       `${effect}The server on ${pair.self} cannot reload its configuration, and so cannot continue without its peer. Correct ${latest.configurationError}.`,
     );
   if (problem !== undefined) return failed(`${effect}${problem}`);
-  if (!pair.isProtected && view.record === undefined) return failed(needsProtection);
-  return pair.hasFencing ? undefined : failed(needsProtection);
+  return !pair.isProtected && view.record === undefined ? unprotected : undefined;
 }
+
+/** A failure of the replication itself is the more urgent news. */
+const withProtection = ({ hasFencing }: ReportInputs['pair'], finding: Finding): Finding =>
+  hasFencing || finding.state === 'failed' ? finding : unprotected;
 
 function ofPrimary({ pair, peer, view, watch: { latest } }: ReportInputs): Finding {
   if (view.record === undefined)

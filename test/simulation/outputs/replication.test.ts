@@ -238,3 +238,18 @@ describe('a promotable clone', { timeout }, () => {
       expect(banned).toMatchObject({ code: 0, error: expect.stringContaining('can lose writes') });
     }));
 });
+
+it('calls a replication without protection unprotected, unless one node reports a failure', { timeout }, () =>
+  withDatabase(async (site) => {
+    const status = async (...flags: string[]) => (await pairbeat(site.pair, 'node1', 'status', ...flags)).out;
+    for (const node of nodeNames) await report(site, node, 'state=failed protection=none detail=Add fencing');
+    expect(await status()).toMatch(/replication is unprotected/);
+    expect(await status()).not.toContain('broken');
+    const { cluster } = JSON.parse(await status('--json')) as StatusReport;
+    expect(cluster?.resources.find(({ id }) => id === 'db')).toMatchObject({
+      replication: { state: 'failed', redundant: false },
+    });
+    await report(site, 'node2', 'state=failed detail=The disk is full');
+    expect(await status()).toMatch(/replication is broken. node2 reports/);
+  }),
+);

@@ -47,6 +47,15 @@ describe('a new pair', () => {
     await promote(a);
   });
 
+  it('reports the loss of its protection as such, although a failover needs an administrator', async () => {
+    await start(a, b);
+    await promote(a);
+    await expectRedundant(a);
+    a.pair = b.pair = { hasFencing: false, isProtected: false };
+    await pass(15);
+    for (const { report } of [a, b]) expect(report).toMatchObject({ state: 'failed', isUnprotected: true });
+  });
+
   it('refuses to start if both instances could be promoted', async () => {
     a.facts.hasOnePrimary = false;
     expect(await a.run('start')).toEqual({
