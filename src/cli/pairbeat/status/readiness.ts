@@ -5,6 +5,7 @@ import { acceptDifferences, checkReadiness } from '../../../admin/readiness.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { gapNames } from '../../../core/config/fencing/fencing-gap.ts';
+import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { conditionCodes } from '../../../protocol/exit-codes.ts';
@@ -29,6 +30,12 @@ const lastingItems: ReadonlyMap<string, string> = new Map([
   ...gapNames.map((name) => [name, `the fencing does not cover ${name}`] as const),
 ]);
 
+const lettersOf = (name: string): string => name.toLowerCase().replace(/[^\p{L}\d/]/gu, '');
+
+/** Corrects the capitals and the punctuation of a name in `lastingItems`. */
+const spelled = (name: string): string =>
+  [...lastingItems.keys()].find((known) => lettersOf(known) === lettersOf(name)) ?? name;
+
 export function addReadiness(program: Command, session: Session): void {
   const command = program
     .command('readiness')
@@ -51,7 +58,7 @@ export function addReadiness(program: Command, session: Session): void {
     const directories = directoriesOf(session, options);
     const code = await (action === undefined
       ? check(invocation, directories, options)
-      : accept(invocation, directories.runDir, names, options));
+      : accept(invocation, directories.runDir, names.map(spelled), options));
     session.finish(code.ok ? code.value : fail(invocation, code.problem));
   });
 }
@@ -132,7 +139,12 @@ async function accept(
   if (scope === 'present' && lasting) return failure('usage', { reason: `To accept that ${lasting}, add --always.` });
   const accepted = await acceptDifferences(runDir, { scope, names });
   if (!accepted.ok) return accepted;
-  if (always && accepted.value.length === 0 && names.some((name) => !lastingItems.has(name)))
+  const others = names.filter((name) => !lastingItems.has(name));
+  for (const name of others.filter((one) => !one.startsWith('/') && !accepted.value.includes(one))) {
+    const near = nearestWord(name, [...lastingItems.keys()]);
+    if (near) warn(invocation, `${name} was taken for the name of a setting. Did you mean ${near}?`);
+  }
+  if (always && accepted.value.length === 0 && others.length > 0)
     warn(
       invocation,
       'no present difference has such a name. Files need their full path, as "pairbeat readiness" lists it.',
