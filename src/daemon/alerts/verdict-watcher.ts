@@ -49,6 +49,10 @@ const headlines: Readonly<Record<Condition, string>> = {
 const findingCode = /^(agent-finding$|readiness-|survival-not-ready$|earlier-drill-failed$|files-)/;
 const failedStartCode = /^(survival-refused|protection-start-failed)$/;
 
+/** No task causes these reasons for longer than a host needs to bring up its network, and they raise no alarm. */
+const networkFaultCode = /^condition-(link-dead|no-ping-node)$/;
+const networkFaultMs = 120_000;
+
 const digestOf = ({ text }: VerdictReason): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
 /** Returns the condition and the digests of the findings, one in a line. */
@@ -79,6 +83,7 @@ export function watchVerdict(parts: VerdictWatcherParts): () => void {
   let lastTask = 'unknown';
   /** Present while the summary differs from a reported one. */
   let change: { readonly summary: string; readonly sinceMs: number; readonly steadySinceMs: number } | undefined;
+  let networkFaultSinceMs: number | undefined;
 
   for (const name of ['verdict', 'verdict-planned'] as const)
     void disk.read(name).then((read) => {
@@ -91,6 +96,10 @@ export function watchVerdict(parts: VerdictWatcherParts): () => void {
     const summary = current === undefined ? undefined : summaryOf(current.verdict);
     const mailed = told.verdict ?? { summary: 'healthy' };
     const reported = told['verdict-planned'] ?? mailed;
+    // After any other mail, the fault may be known already.
+    const hasNewFault =
+      mailed.summary === 'healthy' && current?.verdict.reasons.some(({ code }) => networkFaultCode.test(code));
+    networkFaultSinceMs = hasNewFault ? (networkFaultSinceMs ?? nowMs()) : undefined;
     if (
       current === undefined ||
       summary === undefined ||
@@ -101,7 +110,8 @@ export function watchVerdict(parts: VerdictWatcherParts): () => void {
     }
     const now = nowMs();
     const steadySinceMs = change?.summary === summary && !isMoving(current) ? change.steadySinceMs : now;
-    const task = plannedBy?.(conditionOf(current.verdict));
+    const isUnplanned = now - (networkFaultSinceMs ?? now) >= networkFaultMs;
+    const task = isUnplanned ? undefined : plannedBy?.(conditionOf(current.verdict));
     // Planned time must not make the short outage of a later move overdue.
     change = { summary, sinceMs: task === undefined ? (change?.sinceMs ?? now) : now, steadySinceMs };
     // A start is neither a problem nor an all-clear, and it ends within a bounded time.

@@ -205,6 +205,12 @@ const faults: [string, number, RegExp, (pair: Pair) => unknown][] = [
   ['a failed fencing', 1, /fault/, send({ kind: 'fencing', succeeded: false })],
   ['an alarm', 30, /fault/, send({ kind: 'alarm', isOver: false })],
   ['a service that stays down', 0, /is down/, (pair) => pair.wait(20, 'outage')],
+  ...['condition-link-dead', 'condition-no-ping-node'].map((code): (typeof faults)[number] => [
+    `the lasting reason ${code}`,
+    0,
+    new RegExp(code),
+    (pair) => pair.wait(130, 'standby', code),
+  ]),
   ['a killed command', 3, /without a result/, (pair) => Object.assign(pair, { isCommandRunning: false })],
   ['a failed step', 1, /failed at the step "Move"/, (pair) => pair.note({ phase: 'failed', step: 'Move' })],
   ['work that lasts over an hour', 0, /degraded/, (pair) => pair.wait(3630, 'link')],
@@ -234,6 +240,25 @@ it.each(faults)('%s sends a PROBLEM within %i s', async (_, seconds, news, cause
   await cause(pair);
   await pair.wait(seconds);
   expect(pair.mails.filter((mail) => mail.startsWith('PROBLEM'))[0]).toMatch(news);
+});
+
+it('a link that returns soon after each reboot sends no PROBLEM', async () => {
+  const pair = await Pair.up();
+  await pair.note();
+  for (const _ of names) {
+    await pair.wait(100, 'standby', 'condition-link-dead');
+    await pair.wait(100, 'standby');
+  }
+  expect(pair.mails).toEqual([began]);
+});
+
+it('a link that was dead before the work does not end its quiet', async () => {
+  const pair = await Pair.up();
+  await pair.wait(60, 'condition-link-dead');
+  pair.mails.length = 0;
+  await pair.note();
+  await pair.wait(300, 'readiness-difference', 'condition-link-dead');
+  expect(pair.mails).toEqual([began]);
 });
 
 it('a test of a fence device is planned', async () => {
