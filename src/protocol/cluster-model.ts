@@ -91,7 +91,14 @@ export interface ResourceOnNode {
 }
 
 /** `unknown` means that the scheduler has not answered for the present state. It never counts as `yes`. */
-export type Survival = { readonly answer: 'yes' } | { readonly answer: 'no' | 'unknown'; readonly reason: string };
+export type Survival =
+  | { readonly answer: 'yes' }
+  | {
+      readonly answer: 'no' | 'unknown';
+      /** The message code of the reason. Release 1.2.0 does not give it. */
+      readonly code?: string;
+      readonly reason: string;
+    };
 
 export interface Verdict {
   /**

@@ -32,14 +32,14 @@ export function obstacleToMove(cluster: ClusterModel, units: readonly Unit[], to
       'A resource in maintenance stays where it is',
       'End it with "pairbeat maintenance off" or "pairbeat manage RESOURCE"',
     );
-  for (const unit of units) {
-    const survivals = unit.members.map(({ survivesLossOf }) => survivesLossOf[peerOf(cluster, to)]);
-    const unfit = cluster.verdict.reasons.find(
-      ({ code, text }) =>
-        unfitNodeCodes.includes(code) && survivals.some((one) => one?.answer === 'no' && one.reason === text),
-    );
-    if (unfit !== undefined) return because([unit], unfit.text, `Repair ${to} first`);
-  }
+  for (const unit of units)
+    for (const { survivesLossOf } of unit.members) {
+      const survival = survivesLossOf[peerOf(cluster, to)];
+      if (survival?.answer !== 'no') continue;
+      // A daemon of release 1.2.0 has the code only in its verdict.
+      const code = survival.code ?? cluster.verdict.reasons.find(({ text }) => text === survival.reason)?.code;
+      if (unfitNodeCodes.includes(code ?? '')) return because([unit], survival.reason, `Repair ${to} first`);
+    }
   return replicationObstacle(units, unsafeMoves(units.flatMap(({ members }) => members)));
 }
 

@@ -202,8 +202,8 @@ function lossesOf(facts: SurvivalFacts, resources: readonly ListedResource[]): L
 
 function survivalOf(obstacle: Problem | undefined): Survival {
   if (obstacle === undefined) return { answer: 'yes' };
-  const { text } = reasonOf('degraded', obstacle);
-  return { answer: obstacle.code === unknownSurvival.code ? 'unknown' : 'no', reason: text };
+  const { code, text } = reasonOf('degraded', obstacle);
+  return { answer: code === unknownSurvival.code ? 'unknown' : 'no', code, reason: text };
 }
 
 /**
