@@ -1,7 +1,10 @@
 /** Tests the fence devices that the daemon gets from a CIB: their targets, order, delays and timeouts. */
 import { describe, expect, it } from 'vitest';
+import { withFencing } from '../../../src/daemon/crm/crm-fencing.ts';
+import { nodeSettings } from '../../../src/daemon/engine-factory.ts';
 import { CallNames } from '../../../src/planner/call-name.ts';
 import { prepareConfiguration } from '../../../src/planner/prepare-configuration.ts';
+import { baseHaCf, parse } from '../core/config/parsing.ts';
 import { cibOf, environment } from './cluster.ts';
 
 const names = new CallNames();
@@ -36,6 +39,16 @@ describe('a fence device of the CIB', () => {
   it('is used by the peer of the node that it lists', () => {
     expect(usedBy('node1', devices)).toEqual(['st2']);
     expect(usedBy('node2', devices)).toEqual(['st1']);
+  });
+
+  it('reaches the engine with its skip-silent-devices', () => {
+    const meta = '<meta_attributes id="m"><nvpair id="m-1" name="skip-silent-devices" value="true"/></meta_attributes>';
+    const { fencing } = fencingOf(devices + device('strip', { pcmk_host_list: 'node2' }, 'fence_eps', meta));
+    const settings = nodeSettings(withFencing(parse({ haCf: baseHaCf }).configuration!, fencing));
+    expect(settings.fencing?.devices.map(({ name, skipsSilentDevices }) => [name, skipsSilentDevices])).toEqual([
+      ['st2', undefined],
+      ['strip', true],
+    ]);
   });
 
   it('goes to the agent host with its parameters, and is not one of the resources', () => {

@@ -4,6 +4,7 @@ import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth, peerOf, type RunningPair } from '../runner/running-pair.ts';
 import type { Notes, Summary, Task, TaskContext, TaskStep } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
+import { addingTexts, delaySeconds } from './add-common.ts';
 import {
   accessesOf,
   checkDevices,
@@ -23,7 +24,7 @@ import { addressOf, isHypervisor } from './kinds/kind.ts';
 import { kinds } from './kinds/kinds.ts';
 import { type Evidence, labelOf } from './match.ts';
 import { reportProtection } from './protection.ts';
-import { fencingMsNote, type ResetTest, resetStep } from './reset-test.ts';
+import { type ResetTest, resetStep } from './reset-test.ts';
 
 const evidenceTexts: Readonly<Record<Evidence, string>> = {
   uuid: 'which has its UUID',
@@ -32,15 +33,9 @@ const evidenceTexts: Readonly<Record<Evidence, string>> = {
   none: 'which only a reset can confirm',
 };
 
-/** The node that should lose a split must wait until its peer has fenced it. That takes three requests, and the power-off itself. */
-function delaySeconds({ targets }: FencingPlan, notes?: Notes): number {
-  const estimatesMs = targets.map(({ queryMs }) => 3 * queryMs + 4000);
-  return Math.ceil(Math.max(...estimatesMs, 2 * Number(notes?.get(fencingMsNote) ?? 0)) / 1000);
-}
-
 function commit(plan: FencingPlan, pair: RunningPair, notes: Notes, isProvedNow: boolean): Promise<Result<unknown>> {
   const devices = plan.targets.map((target) => {
-    const values = { ...parametersFor(plan, target), pcmk_delay_max: `${delaySeconds(plan, notes)}s` };
+    const values = { ...parametersFor(plan, target), pcmk_delay_max: `${delaySeconds(plan.targets, notes)}s` };
     const proof = isProvedNow || wasProved(plan, target) ? proofOf(plan, target) : undefined;
     return devicePrimitive(deviceIdOf(target.node), kinds[plan.kind].agent, values, proof);
   });
@@ -158,8 +153,7 @@ function describe(plan: FencingPlan): Summary {
 
 export const addFencing: Task<FencingRequest, FencingPlan> = {
   name: 'add fencing',
-  question: 'Add the fence devices?',
-  undoneText: 'The fencing configuration is as it was before. Services that were moved stay where they are.',
+  ...addingTexts,
   async check(request, { pair }) {
     const made = await makePlan(request, pair);
     if (!made.ok) return made;
@@ -178,7 +172,7 @@ export const addFencing: Task<FencingRequest, FencingPlan> = {
     const protection = await reportProtection(context, 'PROTECTED');
     const proved = plan.resets || isProvedBy(plan);
     const proof = proved ? 'Each node has fenced its peer, which booted again and rejoined.' : unprovedText;
-    const delay = delaySeconds(plan, notes);
+    const delay = delaySeconds(plan.targets, notes);
     return {
       lines: [
         ...protection.lines,

@@ -5,6 +5,7 @@
 import type { NodeName } from '../../base/types.ts';
 import type { Configuration } from '../configuration.ts';
 import { fenceProgramOf } from './fence-device.ts';
+import { ownHypervisor } from './hypervisors.ts';
 
 /** `pairbeat readiness accept --always` stores these names, so they must stay. */
 export const gapNames = ['power-loss', 'hypervisor-loss'] as const;
@@ -23,9 +24,6 @@ export interface FencingGap {
 /** The manager of a blade chassis is left out, because it outlives a blade. */
 const ownBmc =
   /^(fence_)?(ipmi(lan(plus)?)?|redfish|ilo(\d?(_ssh)?|_mp)|riloe|i?drac\d?|imm|amt(_ws)?|alom|rs[ab]|ibmrsa(-telnet)?)$/;
-
-/** A Proxmox cluster, a Xen pool and vCenter pass the request to the guest's hypervisor, so they need it too. */
-const ownHypervisor = /^(fence_)?(virsh|virt|xvm|libvirt|vbox|pve|vmware(_soap|_rest)?|vcenter|xen0|xenapi|ldom)$/;
 
 /** The first confirms only a kernel crash, and the second asks an operator. */
 const neverConfirms = /^(fence_kdump|meatware)$/;

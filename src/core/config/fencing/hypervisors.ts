@@ -3,13 +3,17 @@ import type { Configuration } from '../configuration.ts';
 import { defaultFenceWaitMs } from '../directives/fencing.ts';
 import { type FenceDevice, fenceProgramOf } from './fence-device.ts';
 
-/** How the names of these agents and plugins begin, after `fence_`. */
-const hypervisorNames = new RegExp(
-  `^(?:fence_)?(?:${[
-    'virsh|virt|xvm|libvirt|pve|proxmox|vmware|vcenter|vbox|xen|rhevm|ovirt|nutanix|hyperv|kubevirt|docker',
-    'lpar|ibmhmc|ldom|zvm|ibmz|ibm_powervs|ibm_vpc|openstack|aws|ec2|azure|gce|aliyun|hetzner_cloud',
-  ].join('|')})`,
-);
+/** These need the guest's hypervisor. A Proxmox cluster, a Xen pool and vCenter pass the request to it. */
+const ownHypervisorNames = 'virsh|virt|xvm|libvirt|vbox|pve|vmware(_soap|_rest)?|vcenter|xen0|xenapi|ldom';
+/** These are not known to fail together with the guest's hypervisor. */
+const otherNames = [
+  'proxmox|xen|rhevm|ovirt|nutanix|hyperv|kubevirt|docker|lpar|ibmhmc|zvm|ibmz|ibm_powervs|ibm_vpc',
+  'openstack|aws|ec2|azure|gce|aliyun|hetzner_cloud',
+].join('|');
+
+export const ownHypervisor: RegExp = new RegExp(`^(fence_)?(${ownHypervisorNames})$`);
+/** The beginning of a name is enough here, because a wrong match only keeps a wait. */
+const hypervisorNames = new RegExp(`^(fence_)?(${ownHypervisorNames}|${otherNames})`);
 
 const actsOnGuest = (device: FenceDevice): boolean =>
   (device.parts ?? [device]).some(({ type }) => hypervisorNames.test(fenceProgramOf(type)));

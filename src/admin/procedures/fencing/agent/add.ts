@@ -5,6 +5,7 @@ import { inOrder } from '../../runner/run-procedure.ts';
 import { onBoth, peerOf, type RunningPair } from '../../runner/running-pair.ts';
 import type { Notes, Summary, Task, TaskContext, TaskStep } from '../../runner/task.ts';
 import { waitFor } from '../../runner/wait.ts';
+import { addingTexts, delaySeconds } from '../add-common.ts';
 import { checkResettable } from '../add-plan.ts';
 import { agentIdsOf, credentialsIdOf, devicePrimitive, isEnabled, valuesOf, withSetup } from '../devices.ts';
 import { discardUnused, fencingSteps } from '../host-steps.ts';
@@ -18,15 +19,10 @@ const labelOf = ({ supplies }: Target): string => supplies.map(outletOf).join(' 
 const idsOf = ({ node, supplies }: Target): string[] => agentIdsOf(node).slice(0, supplies.length);
 const unproved = ({ targets }: AgentPlan): Target[] => targets.filter(({ wasProved }) => !wasProved);
 
-/** See `delaySeconds` in ../add.ts. Without a new reset, the time that an earlier one has measured stays. */
-function delaySeconds(plan: AgentPlan, notes: Notes): number {
+/** Without a new reset, the time that an earlier one has measured stays. */
+function delayOf(plan: AgentPlan, notes: Notes): number {
   const kept = unproved(plan).length < 2 ? plan.former.devices.map((one) => valuesOf(one)['pcmk_delay_max']) : [];
-  const estimatesMs = plan.targets.map(({ queryMs }) => 3 * queryMs + 4000);
-  const measuredMs = 2 * Number(notes.get(fencingMsNote) ?? 0);
-  return Math.max(
-    Math.ceil(Math.max(...estimatesMs, measuredMs) / 1000),
-    ...kept.map((text) => Number.parseInt(text ?? '', 10) || 0),
-  );
+  return Math.max(delaySeconds(plan.targets, notes), ...kept.map((text) => Number.parseInt(text ?? '', 10) || 0));
 }
 
 const checkDevices = ({ targets }: AgentPlan, pair: RunningPair): Promise<Result<unknown>> =>
@@ -36,7 +32,7 @@ const checkDevices = ({ targets }: AgentPlan, pair: RunningPair): Promise<Result
   });
 
 function commit(plan: AgentPlan, pair: RunningPair, notes: Notes): Promise<Result<unknown>> {
-  const delay = { pcmk_delay_max: `${delaySeconds(plan, notes)}s` };
+  const delay = { pcmk_delay_max: `${delayOf(plan, notes)}s` };
   const devices = plan.targets.toReversed().flatMap(({ node, supplies, proof }) =>
     supplies.map((values, at) => ({
       ...devicePrimitive(agentIdsOf(node)[at]!, plan.agent, { ...values, ...delay }, proof),
@@ -145,8 +141,7 @@ async function isInPlace(plan: AgentPlan, pair: RunningPair): Promise<boolean> {
 
 export const addAgentFencing: Task<AgentRequest, AgentPlan> = {
   name: 'add fencing AGENT',
-  question: 'Add the fence devices?',
-  undoneText: 'The fencing configuration is as it was before. Services that were moved stay where they are.',
+  ...addingTexts,
   async check(request, { pair }) {
     const made = await makePlan(request, pair);
     if (!made.ok) return made;
@@ -165,7 +160,7 @@ export const addAgentFencing: Task<AgentRequest, AgentPlan> = {
   steps,
   async report(plan, context, notes) {
     const protection = await reportProtection(context, 'PROTECTED');
-    const delay = delaySeconds(plan, notes);
+    const delay = delayOf(plan, notes);
     const lines = [
       ...protection.lines,
       'Each node has cut the power of its peer, which booted again and rejoined.',
