@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- cord [--rounds N] [witness|strip]`: measures how long the README's pair is away after a host has lost
+ * `npm run bench -- cord [--rounds N] [qnetd|etcd|strip]`: measures how long the README's pair is away after a host has lost
  * its power together with its BMC, with the timers of `pairbeat init`. It fails if an acknowledged write is lost.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -61,11 +61,11 @@ async function measure(site: Site, title: string, writer: Writer): Promise<Recor
 await enterHosts(import.meta.url, { packages }, async (site: Site): Promise<number> => {
   const watchdog = await makePair(site, watchdogSeconds);
   const writer = new Writer([databaseAddress]);
-  if (isChosen('witness')) {
-    await addWitness(site, watchdog);
+  for (const kind of (['qnetd', 'etcd'] as const).filter(isChosen)) {
+    await addWitness(site, watchdog, kind);
     // A takeover waits longer while the lease that covered the daemon's restart lasts.
     await sleep(45_000);
-    console.table(await measure(site, 'Witness', writer));
+    console.table(await measure(site, kind, writer));
     await removeWitness(site);
   }
   if (isChosen('strip')) {

@@ -1,5 +1,8 @@
 /** A rehearsal names drift, changes nothing outside its sandbox, and gives way to a takeover. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { projectRoot } from '../../support/project-root.ts';
 import type { AnyHost, AnySite } from '../hosts/any-host.ts';
 import { waitUntil } from '../hosts/commands.ts';
 import type { Step } from '../hosts/steps.ts';
@@ -13,10 +16,19 @@ const hasSandbox = async (host: AnyHost): Promise<boolean> =>
 const scopesOn = (host: AnyHost): Promise<string> =>
   systemctl(host, 'list-units', '--all', '--no-legend', 'pairbeat-sandbox-*');
 
-async function rehearse(host: AnyHost, expectedCode: number): Promise<string> {
+async function outputOfRehearsal(host: AnyHost, expectedCode: number): Promise<string> {
   const { code, stdout, stderr } = await host.run(['pairbeat', 'rehearse'], { timeoutMs: 600_000 });
   assert.equal(code, expectedCode, stdout + stderr);
-  return stdout.replace(/\s+/g, ' ');
+  return stdout;
+}
+
+const flat = (text: string): string => text.replace(/\s+/g, ' ');
+const rehearse = async (host: AnyHost, code: number): Promise<string> => flat(await outputOfRehearsal(host, code));
+
+function assertReadmeShows(output: string): void {
+  const [, shown] = /^# pairbeat rehearse\n(.*?)^```/ms.exec(readFileSync(join(projectRoot, 'README.md'), 'utf8'))!;
+  for (const line of shown!.split('\n').filter((each) => each !== '...'))
+    assert.ok(output.includes(line), `The README shows "${line}", but the output is:\n${output}`);
 }
 
 /** What a unit could have changed on the host. */
@@ -79,7 +91,9 @@ export function stepsOn(site: AnySite, rounds: number, words: readonly string[])
     },
     async 'a late crash is a blocker, with the error from the log file, which other users do not see'() {
       await node2.must(['chmod', '600', '/srv/shop/42/page.txt']);
-      assert.match(await rehearse(node1, 1), /FAILED shop on node2 .*does not start or stay up.*EACCES for the page/);
+      const output = await outputOfRehearsal(node1, 1);
+      assert.match(flat(output), /FAILED shop on node2 .*does not start or stay up.*EACCES for the page/);
+      assertReadmeShows(output);
       assert.match(await statusOn(node1), /CANNOT FAIL OVER.*EACCES for the page/);
       const asNobody = await node1.run([
         'setpriv',

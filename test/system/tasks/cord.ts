@@ -5,6 +5,7 @@ import { servingHost } from '../first-pair/client.ts';
 import { plugCord, pullCord } from '../hosts/cord.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
+import type { WitnessKind } from '../lab/witness/server.ts';
 import { Database, type Roles, until } from '../postgresql/database.ts';
 import { untilHealthy, webAddress } from '../sick-hosts/pair.ts';
 import { pairbeat, statusOn } from '../units/pair.ts';
@@ -44,6 +45,12 @@ await enterHosts(import.meta.url, { packages }, async (site) => {
     "the writes continue after the passive host's cord is pulled": survivesCordOf('replica'),
   };
 
+  const withWitness = (kind: WitnessKind): Story => ({
+    'the pair gets a witness': () => addWitness(site, watchdog, kind),
+    ...remedied,
+    'the witness is removed': () => removeWitness(site),
+  });
+
   const stories: Record<string, Story> = {
     alone: {
       async 'the pair is PROTECTED, and the status names the gap'() {
@@ -62,11 +69,8 @@ await enterHosts(import.meta.url, { packages }, async (site) => {
         await database.recovers();
       },
     },
-    witness: {
-      'the pair gets a witness': () => addWitness(site, watchdog),
-      ...remedied,
-      'the witness is removed': () => removeWitness(site),
-    },
+    qnetd: withWitness('qnetd'),
+    etcd: withWitness('etcd'),
     strip: {
       'a power strip becomes the second level': () =>
         startStrip(site)

@@ -1,6 +1,7 @@
 /** The README's pair, whose BMCs lose power with their hosts, and the two remedies for that. */
 import type { AnyHost } from '../../hosts/any-host.ts';
 import type { Site } from '../../hosts/site.ts';
+import type { WitnessKind } from '../../lab/witness/server.ts';
 import { addToHaCf, attachWatchdogs } from '../../postgresql/witness.ts';
 import { addPostgresql } from '../../power-cuts/pair.ts';
 import { packages as databasePackages, installHosts, untilHealthy, webAddress } from '../../sick-hosts/pair.ts';
@@ -37,10 +38,10 @@ export async function makePair(site: Site, watchdogSeconds: number, ...initOptio
   return watchdog;
 }
 
-export async function addWitness(site: Site, watchdog: string): Promise<void> {
+export async function addWitness(site: Site, watchdog: string, kind: WitnessKind): Promise<void> {
   await addToHaCf(site, watchdog);
   await untilHealthy(site);
-  await pairbeat(site.hosts[0], ...(await startWitness(site, 'etcd')).words);
+  await pairbeat(site.hosts[0], ...(await startWitness(site, kind)).words);
   await untilHealthy(site);
 }
 
