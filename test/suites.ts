@@ -533,6 +533,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'upgrade-volume',
+    purpose: 'A pair with a volume and copied files of the previous release is upgraded under writing clients',
+    tier: 'release',
+    program: program('system/tasks/upgrade-volume.ts'),
+    needs: ['hosts', 'kernels', 'history'],
+    load: 'alone',
+  },
+  {
     name: 'contract-hosts',
     purpose: 'init, add, patch and remove keep the --json fields of every release',
     tier: 'release',

@@ -31,6 +31,6 @@ export interface AnySite {
   readonly strip: PowerStrip;
   /** Copies a file of the client to /mnt/shared, and returns its path on the hosts. */
   share(file: string): string;
-  /** Installs the tested packages on both hosts. */
-  install(): Promise<void>;
+  /** Installs a package on both hosts, by default the tested one. */
+  install(file?: string): Promise<void>;
 }

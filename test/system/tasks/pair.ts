@@ -21,13 +21,17 @@ export const isProtected = (host: AnyHost): Promise<unknown> =>
   until('the pair is PROTECTED', async () => /\bPROTECTED\b/.test(await statusOn(host)));
 
 /** ssh is stopped afterwards, because the tasks must not need it. Returns what the command has printed. */
-export async function initPair(site: AnySite, ...options: string[]): Promise<string> {
+export const initPair = (site: AnySite, ...options: string[]): Promise<string> =>
+  initPairWith(site, undefined, options);
+
+/** Does the same with another package than the tested one. */
+export async function initPairWith(site: AnySite, file: string | undefined, options: string[]): Promise<string> {
   const [node1, node2] = site.hosts;
   await node1.must(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', '/root/.ssh/id_ed25519']);
   await node1.write('/root/.ssh/known_hosts', `* ${await node2.read('/etc/ssh/ssh_host_ed25519_key.pub')}`);
   await node2.write('/root/.ssh/authorized_keys', await node1.read('/root/.ssh/id_ed25519.pub'));
   await systemctl(node2, 'start', 'ssh');
-  await site.install();
+  await site.install(file);
   const printed = await pairbeat(
     node1,
     'init',

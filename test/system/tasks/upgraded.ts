@@ -2,29 +2,30 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import type { StatusReport } from '../../../src/protocol/status.ts';
-import type { Host } from '../hosts/host.ts';
+import type { AnyHost, AnySite } from '../hosts/any-host.ts';
 import type { Site } from '../hosts/site.ts';
 import { pairbeat, statusOn, until } from '../units/pair.ts';
 
 const dropIns = ['find', '/etc/systemd/system', '/run/systemd/system', '-name', 'zz-*.conf'];
 
-const reportOn = async (host: Host): Promise<StatusReport> =>
+const reportOn = async (host: AnyHost): Promise<StatusReport> =>
   JSON.parse((await host.run(['pairbeat', 'status', '--json'])).stdout);
 
-export async function assertRefused(host: Host, code: string): Promise<void> {
+export async function assertRefused(host: AnyHost, code: string): Promise<void> {
   const { problem } = JSON.parse((await host.run(['pairbeat', 'upgrade', '--yes', '--json'])).stdout);
   assert.deepEqual([problem?.code, problem?.fields.rollback], [code, 'none']);
 }
 
-export async function finishUpgrade(site: Site, host: Host): Promise<void> {
+export async function finishUpgrade(site: AnySite, host: AnyHost): Promise<void> {
+  const reports = (): Promise<StatusReport[]> => Promise.all(site.hosts.map(reportOn));
   for (const each of site.hosts)
     await until(`${each.name} has the note`, async () =>
       /Run "pairbeat upgrade" to renew the agent host on node1 and node2/.test(await statusOn(each)),
     );
-  const before = await site.both(reportOn);
+  const before = await reports();
   console.log(`        ${before[0]!.upgrade?.note}`);
   console.log(await host.must(['pairbeat', 'upgrade', '--yes'], { timeoutMs: 600_000 }));
-  for (const [at, { hostPid }] of (await site.both(reportOn)).entries()) assert.notEqual(hostPid, before[at]!.hostPid);
+  for (const [at, { hostPid }] of (await reports()).entries()) assert.notEqual(hostPid, before[at]!.hostPid);
   for (const each of site.hosts) {
     assert.doesNotMatch(await statusOn(each), /pairbeat upgrade/);
     assert.match(await pairbeat(each, 'upgrade'), /nothing to do/);

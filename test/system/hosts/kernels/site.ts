@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { currentLabMode, enterLab } from '../../../../src/demo/lab/enter.ts';
 import type { AnySite } from '../any-host.ts';
-import { must } from '../commands.ts';
+import { must, waitUntil } from '../commands.ts';
 import { skipIf, testedPackage } from '../enter.ts';
 import { Network } from '../network.ts';
 import { packageFilesOf } from '../packages.ts';
@@ -97,6 +97,15 @@ export class KernelSite implements AnySite {
     // One sync at the end is much quicker than one for each file.
     await Promise.all(hosts.map((host) => host.must(['dpkg', '--force-confold', '--force-unsafe-io', '-i', ...files])));
     await Promise.all(hosts.map((host) => host.must(['sync'])));
+  }
+
+  /** Upgrades a host on which Pairbeat runs, and returns when the new daemon answers. */
+  async upgradeRunning(host: KernelHost, timeoutMs: number): Promise<void> {
+    const beganMs = performance.now();
+    await this.install(this.#packageFile, [host]);
+    const isNew = async (): Promise<boolean> =>
+      ((await host.status())?.uptimeMs ?? Infinity) < performance.now() - beganMs;
+    await waitUntil(`the daemon on ${host.name} has been replaced`, timeoutMs, isNew, 1000);
   }
 
   /** Writes the consoles of both hosts to a folder of the client. */

@@ -17,7 +17,7 @@ export interface Roles {
 export const addVolume: readonly string[] = ['add', 'volume', folder, '--device', spareDisks[0], '--yes'];
 /** The disk of the volume, unless `addVolume` has made it. */
 export const logicalVolume: string = '/dev/vg0/pairbeat-mysql';
-const patienceMs: number = Number(process.env['PAIRBEAT_TEST_PATIENCE_MS'] ?? 600_000);
+export const patienceMs: number = Number(process.env['PAIRBEAT_TEST_PATIENCE_MS'] ?? 600_000);
 /** Longer than the witness's lease, so that a wrong promotion would show. */
 const watchMs: number = 25_000;
 

@@ -4,15 +4,15 @@ import { checkAnswer, keepStoredFiles } from '../../../compatibility/contract/st
 import { spareDisks } from '../../hosts/kernels/host.ts';
 import type { KernelSite } from '../../hosts/kernels/site.ts';
 import { hasEnded } from '../interrupt.ts';
-import { initPair } from '../pair.ts';
+import { initPairWith } from '../pair.ts';
 import { addVolume, canFailOver, hasLost, until, VolumePair } from './pair.ts';
 import { addStripThatStaysOff } from './protection.ts';
 import { folder, oldDataOn, prepareServices } from './services.ts';
 
-export async function makePair(site: KernelSite, deadtime: string = '5'): Promise<VolumePair> {
+export async function makePair(site: KernelSite, deadtime: string = '5', packageFile?: string): Promise<VolumePair> {
   await prepareServices(site);
   const pair = new VolumePair(site, await oldDataOn(site.hosts[0]));
-  await initPair(site, '--service', 'mariadb', '--deadtime', deadtime);
+  await initPairWith(site, packageFile, ['--service', 'mariadb', '--deadtime', deadtime]);
   await addStripThatStaysOff(site);
   await site.both((host) => host.must(['sync']));
   return pair;
