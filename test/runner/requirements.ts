@@ -51,12 +51,26 @@ const table = {
   },
   kernels: { purpose: 'An x86-64 machine with /dev/net/tun, for hosts with their own kernels', whyNot: whyNoKernels },
   rpm: { purpose: 'The tools that build and check an RPM', files: { rpmbuild: 'rpm', rpmlint: 'rpmlint' } },
+  signing: {
+    purpose: 'The tools that build, index and sign a release',
+    files: {
+      'dpkg-buildpackage': 'dpkg-dev',
+      dh: 'debhelper',
+      'apt-ftparchive': 'apt-utils',
+      gpg: 'gpg',
+      'gpg-agent': 'gpg-agent',
+      rpmsign: 'rpm',
+      createrepo_c: 'createrepo-c',
+      curl: 'curl',
+      git: 'git',
+    },
+  },
   compiler: {
     purpose: 'A C compiler, for the simulated watchdog',
     files: { gcc: 'gcc', '/usr/include/unistd.h': 'libc6-dev' },
   },
   conda: {
-    purpose: 'micromamba, which fetches other versions of Node.js and PostgreSQL',
+    purpose: 'micromamba, which fetches actionlint, and other versions of Node.js and PostgreSQL',
     whyNot: () => (findCommand('micromamba') === undefined ? 'micromamba is missing' : undefined),
   },
   binfmt: {

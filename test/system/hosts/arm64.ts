@@ -1,18 +1,13 @@
 /** `npm test -- package-arm64`: builds the tarball with Debian's Node.js for arm64, and runs a pair under QEMU (arm64.sh). */
-import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitCode, reportCheck } from '../../support/results.ts';
-import { cache, createOnce } from './cache.ts';
+import { arm64Files } from './arm64-files.ts';
 import { must, run, script } from './commands.ts';
 import { baseImage, ensureImage } from './image.ts';
 import { releaseIn } from './release.ts';
 
 ensureImage([], 'debian12');
-ensureImage([], 'debian13');
-const emulation: string = join(cache, 'arm64');
-if (!existsSync(emulation))
-  createOnce(emulation, (folder) => execFileSync(script('unpack-arm64.sh'), [baseImage('debian13'), folder]));
+const emulation: string = arm64Files();
 const { deb, tar } = releaseIn('PAIRBEAT_TEST_ARM64_RELEASE', () => [
   '--format',
   'deb,tar',

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { generatedPages } from '../../../packaging/manual/generated.ts';
+import { withDownload } from '../../../packaging/repository/pages.ts';
 import { projectRoot } from '../../support/project-root.ts';
 
 const wordsMax: number = 115_000;
@@ -12,8 +13,9 @@ const pagesIn = (folder: string): string[] =>
     .filter((name) => name.endsWith('.md'))
     .map((name) => `${folder}/${name}`);
 
-/** Counts as `wc -w` does. */
-const wordsOf = (page: string): number => readFileSync(join(projectRoot, page), 'utf8').match(/\S+/g)?.length ?? 0;
+/** Counts as `wc -w` does. The download is generated, and setting the repository's address must not exceed the cap. */
+const wordsOf = (page: string): number =>
+  withDownload(page, readFileSync(join(projectRoot, page), 'utf8'), undefined).match(/\S+/g)?.length ?? 0;
 
 it(`has at most ${wordsMax} hand-written words in the manual`, () => {
   // packaging/manual has the hand-written parts of generated pages, and a test writes docs/diagrams.

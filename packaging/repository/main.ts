@@ -1,0 +1,92 @@
+/**
+ * `npm run release`: builds and signs everything that is published for a tag. It uploads nothing. Each folder of the
+ * result holds the files of one GitHub release. See docs/internals/release.md.
+ */
+import { cpSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join, resolve } from 'node:path';
+import { Command } from 'commander';
+import { debianTools } from '../debian.ts';
+import { runtimeLicenses } from '../runtime/licenses.ts';
+import { readRuntime } from '../runtime/runtime.ts';
+import { BuildError, filesBelow, hasProgram, pack, root, run } from '../tools.ts';
+import { releaseAddress } from './address.ts';
+import { writeIndexes } from './indexes.ts';
+import { takeSecret, withKey } from './key.ts';
+import { checkTag } from './tag.ts';
+
+const tools: readonly string[] = [...debianTools, ...'git gpg apt-ftparchive rpmbuild rpmsign createrepo_c'.split(' ')];
+const debianPackages: string = 'git dpkg-dev debhelper apt-utils gpg gpg-agent rpm createrepo-c';
+const output: string = join(root, 'release/upload');
+
+const command: Command = new Command('npm run release --')
+  .description('Builds the packages of both architectures, with checksums and signed indexes for apt and dnf.')
+  .argument('<TAG>', 'the tag of this commit, such as v1.3.0')
+  .argument('<NODE...>', 'two folders, with the same version of Node.js for x86-64 and for arm64')
+  .addHelpText('after', '\nPAIRBEAT_SIGNING_KEY holds the secret key, and PAIRBEAT_SIGNING_PASSPHRASE its passphrase.')
+  .showHelpAfterError();
+
+try {
+  const [tag = '', ...folders] = command.parse().args;
+  // npm runs a script in the checkout, but a relative path means the folder in which the user typed it.
+  const nodes = folders.map((folder) => resolve(process.env['INIT_CWD'] ?? '.', folder));
+  release(tag, nodes);
+} catch (error) {
+  if (!(error instanceof BuildError || (error instanceof Error && 'syscall' in error))) throw error;
+  console.error(`npm run release: ${error.message}`);
+  process.exitCode = 1;
+}
+
+function release(tag: string, nodes: readonly string[]): void {
+  const secret = takeSecret(process.env);
+  const missing = tools.filter((tool) => !hasProgram(tool));
+  if (missing.length > 0)
+    throw new BuildError(
+      `A release needs ${missing.join(', ')}. On Debian, as root: apt-get install ${debianPackages}`,
+    );
+  const address = releaseAddress(root, process.env);
+  checkTag(root, tag);
+  if (existsSync(output)) throw new BuildError(`${output} exists from an earlier run. Remove it first.`);
+  // A bad key must fail before the long build, but the key is not kept on the disk during it.
+  const fingerprint = withKey(secret, (key) => key.fingerprint);
+  checkRuntimes(nodes);
+  process.umask(0o022);
+  const work = mkdtempSync(join(tmpdir(), 'pairbeat-release-'));
+  try {
+    const download = join(work, 'download');
+    buildPackages(nodes, work, join(download, tag));
+    withKey(secret, (key) => writeIndexes(download, tag, address, key));
+    cpSync(download, output, { recursive: true });
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
+  console.log(`\nSigned with the key ${fingerprint}, and written to ${output}:`);
+  for (const file of filesBelow(output)) console.log(`  ${file.slice(1)}`);
+}
+
+/** The version of Node.js is part of a package's version, and the one `pairbeat-crm` must fit both architectures. */
+function checkRuntimes(nodes: readonly string[]): void {
+  const { engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { engines: { node: string } };
+  const runtimes = nodes.map((folder) => readRuntime(folder, engines.node.replace('>=', '')));
+  const found = runtimes.map(({ version, architecture }) => `${version} for ${architecture.node}`).sort();
+  const version = runtimes[0]?.version;
+  if (found.join() !== `${version} for arm64,${version} for x64`)
+    throw new BuildError(
+      `The folders have Node.js ${found.join(' and ')}. Name one for x64 and one for arm64, with the same version.`,
+    );
+  for (const runtime of runtimes) runtimeLicenses(runtime);
+}
+
+function buildPackages(nodes: readonly string[], work: string, folder: string): void {
+  console.log('Building Pairbeat.');
+  const packed = pack(work);
+  for (const node of nodes) {
+    console.log(`Building the packages with ${node}.`);
+    const options = ['--format', 'deb,rpm,tar', '--node', node, '--packed', packed, '--output', folder];
+    run('npm', ['run', '--silent', 'package', '--', ...options]);
+  }
+  // A GitHub release has no folders. Without `pairbeat-crm` in the index, an upgrade would remove that package.
+  const optional = join(folder, 'optional');
+  for (const file of filesBelow(optional)) renameSync(join(optional, file), join(folder, basename(file)));
+  rmSync(optional, { recursive: true });
+}

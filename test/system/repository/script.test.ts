@@ -1,0 +1,142 @@
+/** The parts of a release that need gpg, the packaging tools or actionlint, but no build and no host. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { takeSecret, withKey } from '../../../packaging/repository/key.ts';
+import { template, write } from '../../../packaging/tools.ts';
+import { projectRoot } from '../../support/project-root.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
+import { cache, createOnce } from '../hosts/cache.ts';
+import { git, prepareCheckout, runRelease, tag } from './checkout.ts';
+import { createKey, type KeyPlan, leakedLines } from './keys.ts';
+
+let key: string;
+beforeAll(() => {
+  key = createKey();
+});
+
+describe('the key', () => {
+  const homeOf = (text: string, passphrase = ''): string =>
+    withKey(takeSecret({ PAIRBEAT_SIGNING_KEY: text, PAIRBEAT_SIGNING_PASSPHRASE: passphrase }), ({ home }) => home);
+
+  it.each(['\r\n', '\n    ', '\u00a0\n', '\\n'])('may have %j between its lines, and is deleted after use', (end) => {
+    expect(existsSync(homeOf(key.replaceAll('\n', end)))).toBe(false);
+  });
+
+  it('needs its passphrase', () => {
+    const locked = createKey({ passphrase: 'right' });
+    for (const wrong of ['', 'wrong']) expect(() => homeOf(locked, wrong)).toThrow('PASSPHRASE is missing or wrong');
+    expect(() => homeOf(locked, 'right\n')).not.toThrow();
+  });
+
+  it.each<[string, KeyPlan, string]>([
+    ['has expired', { expiry: '1y', options: ['--faked-system-time', '20200101T000000'] }, 'has expired'],
+    ['expires soon', { expiry: '6m' }, 'within a year'],
+    ['is certified with SHA-1', { options: ['--cert-digest-algo', 'SHA1', '--allow-weak-key-signatures'] }, 'SHA-1'],
+    ['is short', { algorithm: 'rsa1024' }, 'at least 3072 bits'],
+    ['is not RSA', { algorithm: 'ed25519' }, 'with RSA'],
+    ['signs only with a subkey', { uses: 'cert', hasSigningSubkey: true }, 'a primary key that can sign'],
+  ])('is refused if it %s', (_name, plan, message) => {
+    const bad = createKey(plan);
+    expect(() => homeOf(bad)).toThrow(message);
+  });
+
+  it('must be the only one', () => {
+    expect(() => homeOf(key + createKey({ algorithm: 'ed25519' }))).toThrow('has 2 keys');
+  });
+});
+
+describe('npm run release', () => {
+  let checkout: string;
+  beforeAll(() => {
+    checkout = temporaryDirectory();
+    const files = ['package.json', '.gitignore', 'README.md', 'CHANGELOG.md', 'docs/start/install.md'];
+    prepareCheckout(checkout, [...files, 'packaging', 'scripts', 'src']);
+  });
+
+  function refusal(text: string, ...nodes: string[]): string {
+    const temporary = temporaryDirectory();
+    const variables = { PAIRBEAT_SIGNING_KEY: text, TMPDIR: temporary };
+    const { status, stdout, stderr } = runRelease(checkout, [tag, ...nodes], variables);
+    expect(status).toBe(1);
+    expect(leakedLines(key, stdout + stderr)).toEqual([]);
+    expect(git(checkout, 'status', '--porcelain', '--ignored')).toBe('!! node_modules\n');
+    expect(readdirSync(temporary).filter((name) => name.startsWith('pairbeat-'))).toEqual([]);
+    return stderr;
+  }
+
+  it.each([
+    ['its line breaks', (text: string): string => text.replaceAll('\n', ' ')],
+    ['its end', (text: string): string => text.slice(0, 1000)],
+  ])('refuses a key that has lost %s, prints none of it, and changes nothing', (_name, damage) => {
+    expect(refusal(damage(key), 'x64', 'arm64')).toMatch(/^npm run release: gpg cannot read PAIRBEAT_SIGNING_KEY/);
+  });
+
+  it('refuses two folders of one architecture, and changes nothing', () => {
+    const folder = dirname(process.execPath);
+    expect(refusal(key, folder, folder)).toContain('Name one for x64 and one for arm64');
+  });
+});
+
+describe('fetch-node.sh', () => {
+  const version = template('repository/node-version').trim();
+  const archiveOf = (arch: string): string => `node-v${version}-linux-${arch}.tar.gz`;
+
+  function fetchAfter(change: (folder: string) => void): { status: number | null; stderr: string; target: string } {
+    const mirror = temporaryDirectory();
+    const folder = join(mirror, `v${version}`);
+    for (const arch of ['x64', 'arm64']) {
+      write(join(folder, arch, 'bin/node'), arch);
+      execFileSync('tar', ['-czf', archiveOf(arch), arch], { cwd: folder });
+    }
+    const sums = execFileSync('sha256sum', ['x64', 'arm64'].map(archiveOf), { cwd: folder });
+    write(join(folder, 'SHASUMS256.txt'), sums);
+    change(folder);
+    const target = join(mirror, 'target');
+    const script = join(projectRoot, 'packaging/repository/fetch-node.sh');
+    return { ...spawnSync(script, [target, `file://${mirror}`], { encoding: 'utf8' }), target };
+  }
+
+  it('unpacks both architectures', () => {
+    const { status, target } = fetchAfter(() => {});
+    expect(status).toBe(0);
+    for (const arch of ['x64', 'arm64']) expect(readFileSync(join(target, arch, 'bin/node'), 'utf8')).toBe(arch);
+  });
+
+  it.each([archiveOf('arm64'), 'SHASUMS256.txt'])('unpacks nothing if %s has changed', (name) => {
+    const { status, stderr, target } = fetchAfter((folder) => writeFileSync(join(folder, name), ''));
+    expect([status, existsSync(target)]).toEqual([1, false]);
+    expect(stderr).toContain('does not match');
+  });
+});
+
+describe('the workflows', () => {
+  const folder = join(projectRoot, '.github/workflows');
+  const files = readdirSync(folder).map((name) => join(folder, name));
+
+  it('pass actionlint and shellcheck', () => {
+    const target = join(cache, 'actionlint');
+    const create = ['create', '-y', '-c', 'conda-forge', 'actionlint', 'shellcheck', '-p'];
+    if (!existsSync(target))
+      createOnce(target, (at) => execFileSync('micromamba', [...create, join(at, 'environment')]));
+    const tool = (name: string): string => join(target, 'environment/bin', name);
+    const lint = (...paths: string[]): string => {
+      const args = ['-shellcheck', tool('shellcheck'), ...paths];
+      const { status, stdout, stderr } = spawnSync(tool('actionlint'), args, { encoding: 'utf8' });
+      return `${status}${stdout}${stderr}`;
+    };
+    expect(lint(...files)).toBe('0');
+    const planted = join(temporaryDirectory(), 'planted.yml');
+    write(planted, readFileSync(join(folder, 'release.yml'), 'utf8').replace('-- "$TAG"', '-- $TAG'));
+    expect(lint(planted)).toContain('SC2086');
+  });
+
+  it('use expressions only as the values of variables, so that no tag becomes part of a command', () => {
+    const lines = files
+      .flatMap((file) => readFileSync(file, 'utf8').split('\n'))
+      .filter((line) => line.includes('${{'));
+    expect(lines).not.toEqual([]);
+    expect(lines.filter((line) => !/^ +[A-Z_]+: \$\{\{ [\w.]+ \}\}$/.test(line))).toEqual([]);
+  });
+});
