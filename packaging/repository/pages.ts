@@ -1,5 +1,4 @@
-/** The parts of the README and the manual that depend on the repository's address, or on the released Node.js. */
-import { template } from '../tools.ts';
+/** The parts of the README and the manual that depend on the repository's address. */
 import { latestFiles } from './address.ts';
 
 interface Section {
@@ -55,7 +54,7 @@ export function withDownload(page: string, text: string, address: string | undef
   const section = sections[page];
   if (section === undefined) return text;
   if (!section.place.test(text)) throw new Error(`${page} does not contain ${section.place}`);
-  return text
-    .replace(section.place, () => (address === undefined ? section.withoutAddress : section.withAddress(address)))
-    .replace(/(?<=nodejs\.org\/dist\/v|\bnode-v)\d+\.\d+\.\d+/g, template('repository/node-version').trim());
+  return text.replace(section.place, () =>
+    address === undefined ? section.withoutAddress : section.withAddress(address),
+  );
 }

@@ -159,6 +159,8 @@ function dnfStory(site: Site, host: Host, releases: ReleaseServer): Story {
       await must(['rpmbuild', '-bb', ...macros, join(top, 'base.spec')]);
       await host.must(['rpm', '-i', '/mnt/shared/rpm/RPMS/noarch/base-1-1.noarch.rpm']);
       host.write('/etc/dnf/vars/releasever', '1\n');
+      // dnf accepts the answer about a key only from a terminal.
+      host.write('/etc/dnf/dnf.conf', '[main]\nassumeyes=1\n');
       mkdirSync(host.path('/etc/yum.repos.d'), { recursive: true });
     },
     'a changed index is refused': () =>

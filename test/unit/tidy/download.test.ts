@@ -32,6 +32,7 @@ describe.each(downloadPages)('%s', (page) => {
 
 it('the README builds with the Node.js of a release', () => {
   const version = read('packaging/repository/node-version').trim();
-  expect(read('README.md')).toContain(`/v${version}/node-v${version}-linux`);
-  expect(withDownload('README.md', read('README.md').replaceAll(version, '1.2.3'), undefined)).not.toContain('v1.2.3');
+  const place = /(?<=nodejs\.org\/dist\/v|\bnode-v)\d+\.\d+\.\d+/g;
+  expect(read('README.md')).toMatch(place);
+  expectGolden(join(projectRoot, 'README.md'), read('README.md').replace(place, version));
 });
