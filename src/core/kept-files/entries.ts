@@ -18,10 +18,9 @@ export interface Entry extends Access {
   /** The digest of a file, or the target of a link. */
   readonly content: string;
   readonly size: number;
-  readonly mtimeMs?: number;
 }
 
-/** The times are no part of an entry's identity, and never decide between the hosts. */
+/** The times belong to one host, and are never compared with the peer's. */
 export interface DatedEntry extends Entry {
   readonly mtimeMs: number;
   readonly ctimeMs: number;
@@ -57,16 +56,6 @@ export function changesBetween<One extends Entry>(before: readonly One[], after:
     .sort(compareText)
     .map((name) => ({ name, before: former.get(name), after: present.get(name) }))
     .filter((change) => identityOf(change.before) !== identityOf(change.after));
-}
-
-/**
- * Returns the sender's modification time if a copy may have it. A time in the future would look like an edit. New content
- * must not look older than what it replaces, because caches and reloads would skip it.
- */
-export function carriedTimeOf({ before, after }: Change, nowMs: number): number | undefined {
-  const earliestMs = before?.content === after?.content ? 0 : (before?.mtimeMs ?? 0);
-  const sentMs = after?.mtimeMs ?? 0;
-  return earliestMs < sentMs && sentMs < nowMs ? sentMs : undefined;
 }
 
 /** Returns whether the peer's entries stay below their path, and give no program more rights. */

@@ -3,7 +3,7 @@
  * hard link. Each change may be repeated, and may find its work done.
  */
 import * as fs from 'node:fs';
-import { type Access, type Change, carriedTimeOf, type DatedEntry, type Entry } from '../../core/kept-files/entries.ts';
+import type { Access, Change, DatedEntry, Entry } from '../../core/kept-files/entries.ts';
 import { descriptorPath } from '../files/path-writers.ts';
 import { O_PATH } from '../files/plain-file.ts';
 import { Owners } from './owners.ts';
@@ -23,11 +23,9 @@ function unless(codes: readonly string[], action: () => void): void {
 export class TreeWriter {
   readonly #path: string;
   readonly #contents: Contents;
-  readonly #carriesTimes: boolean;
   readonly #owners = new Owners();
 
-  constructor(path: string, contents: Contents, { carriesTimes = false }: { readonly carriesTimes?: boolean } = {}) {
-    this.#carriesTimes = carriesTimes;
+  constructor(path: string, contents: Contents) {
     this.#path = path;
     this.#contents = contents;
   }
@@ -69,7 +67,7 @@ export class TreeWriter {
       if (after === undefined) continue;
       this.#at(name, (place, temporary) => {
         if (isFolder(after)) return this.#putFolder(place, after, before);
-        if (after.type === 'file') this.#createFile(temporary, after, before);
+        if (after.type === 'file') this.#createFile(temporary, after);
         else this.#createLink(temporary, after);
         requireUnedited(name, place);
         fs.renameSync(temporary, place);
@@ -109,13 +107,10 @@ export class TreeWriter {
     });
   }
 
-  #createFile(place: Buffer, after: Entry, before: Entry | undefined): void {
+  #createFile(place: Buffer, entry: Entry): void {
     withOpen(place, O_WRONLY | O_CREAT | O_EXCL, (file) => {
-      fs.writeFileSync(file, this.#contents.get(after.content)!);
-      const { atime, mtimeMs: nowMs } = fs.fstatSync(file);
-      const carriedMs = this.#carriesTimes ? carriedTimeOf({ name: after.name, before, after }, nowMs) : undefined;
-      if (carriedMs !== undefined) fs.futimesSync(file, atime, carriedMs / 1000);
-      this.#give(file, after);
+      fs.writeFileSync(file, this.#contents.get(entry.content)!);
+      this.#give(file, entry);
     });
   }
 

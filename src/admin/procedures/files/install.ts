@@ -92,9 +92,8 @@ export async function install(
   try {
     const [unit] = beforeStartOf === undefined || host === undefined ? [] : await showUnits([beforeStartOf]);
     if (unit && !/^(inactive|failed)$/.test(propertyOf(unit, 'ActiveState'))) throw new Obstacle('kept-files-busy', {});
-    for (const [at, { path, parents, lineage }] of deliveries.entries()) {
-      // Files without a new agreement must look like an edit, so they need the present time.
-      const writer = new TreeWriter(path, contents, { carriesTimes: lineage !== undefined });
+    for (const [at, { path, parents }] of deliveries.entries()) {
+      const writer = new TreeWriter(path, contents);
       writer.makeParents(parents);
       writer.apply(journal.paths[at]!.changes, known[at]);
     }

@@ -12,13 +12,7 @@ import {
   nextLineage,
   type Side,
 } from '../../../../src/core/kept-files/direction.ts';
-import {
-  carriedTimeOf,
-  changesBetween,
-  type DatedEntry,
-  filesIn,
-  identityOf,
-} from '../../../../src/core/kept-files/entries.ts';
+import { changesBetween, type DatedEntry, filesIn, identityOf } from '../../../../src/core/kept-files/entries.ts';
 
 interface Folder {
   readonly entries: readonly DatedEntry[];
@@ -178,13 +172,12 @@ class Model {
 
   #copy(from: 0 | 1, cut: 0 | 1 | undefined): void {
     const [sender, receiver] = [this.hosts[from], this.hosts[1 - from]!];
-    const changes = changesBetween(receiver.folder.entries, sender.folder.entries);
-    const entries = sender.folder.entries.map(({ name, content }) => {
-      const [written, change] = [this.#entry(name, content, 1 - from), changes.find((one) => one.name === name)];
-      if (name === '') return written;
-      if (change === undefined) return receiver.folder.entries.find((one) => one.name === name)!;
-      return { ...written, mtimeMs: carriedTimeOf(change, written.mtimeMs) ?? written.mtimeMs };
-    });
+    const changed = changesBetween(receiver.folder.entries, sender.folder.entries).map(({ name }) => name);
+    const entries = sender.folder.entries.map(({ name, content }) =>
+      name === '' || changed.includes(name)
+        ? this.#entry(name, content, 1 - from)
+        : receiver.folder.entries.find((one) => one.name === name)!,
+    );
     receiver.folder = { ...receiver.folder, entries };
     this.#agree(cut);
   }

@@ -418,34 +418,13 @@ describe('the copying in the background', () => {
     });
   });
 
-  describe('the modification time of a copy', () => {
-    const timeOn = (node: Node, name: string): number => fs.statSync(hosts.path(node, `site/${name}`)).mtimeMs;
-
-    it("is the sender's, and is no change on the receiver", async () => {
-      shell('node1', 'echo 2 >site/key; echo 2 >site/old; touch -d @1000.5 site/old; chmod 600 site/cert');
-      expect(await hosts.sync()).toEqual([]);
-      for (const name of ['key', 'old', 'cert', 'conf/main'])
-        expect(timeOn('node2', name), name).toBeCloseTo(timeOn('node1', name), 1);
-      for (const node of ['node1', 'node2'] as const) {
-        hosts.write(node, { 'site/old': node });
-        expect(await hosts.sync()).toEqual([]);
-        expectBoth({ ...first, 'site/key': '2\n', 'site/old': node });
-      }
-    });
-
-    it('is never in the future, where it would look like an edit', async () => {
-      shell('node1', 'echo 2 >site/key; touch -d tomorrow site/key');
-      expect(await hosts.sync()).toEqual([]);
-      expect(timeOn('node2', 'key')).toBeLessThanOrEqual(Date.now());
-    });
-
-    it('is later than that of the replaced content, so that a reload does not skip it', async () => {
-      shell('node1', 'echo old >site/key; touch -d @1000 site/key');
-      const replacedMs = timeOn('node2', 'key');
-      await keep('node1');
-      expectBoth({ ...first, 'site/key': 'old\n' });
-      expect(timeOn('node2', 'key')).toBeGreaterThan(replacedMs);
-    });
+  it('gives a copy the time of its arrival, so that a cache of the former content is renewed', async () => {
+    const timeOn = (node: Node): number => fs.statSync(hosts.path(node, 'site/key')).mtimeMs;
+    hosts.write('node1', { 'site/key': 'key 2' });
+    // The kernel's clock for files advances in ticks of up to 10 ms.
+    await new Promise((resolve) => setTimeout(resolve, 20));
+    expect(await hosts.sync()).toEqual([]);
+    expect(timeOn('node2')).toBeGreaterThan(timeOn('node1'));
   });
 
   it('stops after remove files, which leaves the files', async () => {
