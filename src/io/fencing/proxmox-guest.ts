@@ -26,16 +26,18 @@ const parseList: JsonParser<{ readonly data: readonly Fields[] }> = jsonParser({
   properties: { data: { type: 'array', items: { type: 'object' } } },
 });
 
-export const needsShell =
-  'its password_script needs a shell, so a hibernated guest cannot be ruled out. Put that command into an executable file, and name the file as password_script';
+const needsShell =
+  'the password_script needs a shell. Put that command into an executable file, and name the file as password_script';
 
-const wordPart = /[\w/.,:@+=%-]|'([^']*)'|"([^"$`\\]*)"/g;
+/** An assignment or a built-in command. The shell's own `echo` interprets backslashes. */
+const shellCommand = /^(\w+=|(exec|command|eval|\.)\s|echo\s.*\\)/;
+const wordPart = /[\w/.,:@+=%\u0080-\uffff-]|'([^']*)'|"([^"$`\\]*)"/g;
 const word = new RegExp(`(?:${wordPart.source})+`, 'g');
 
 /** Returns no words without a script, and undefined if it is more than a program with literal arguments. */
 export function passwordCommandOf(input: AgentInput): string[] | undefined {
   const script = (input['password_script'] ?? input['passwd_script'] ?? '').trim();
-  if (/^\w+=/.test(script) || script.replace(word, '').trim() !== '') return undefined;
+  if (shellCommand.test(script) || script.replace(word, '').trim() !== '') return undefined;
   return (script.match(word) ?? []).map((text) =>
     text.replace(wordPart, (plain, single?: string, double?: string) => single ?? double ?? plain),
   );
@@ -94,7 +96,9 @@ export async function readGuests(
 }
 
 async function passwordOf(input: AgentInput, run: FenceRun): Promise<string> {
-  const [file, ...args] = passwordCommandOf(input) ?? [];
+  const command = passwordCommandOf(input);
+  if (command === undefined) throw new Error(needsShell);
+  const [file, ...args] = command;
   if (file === undefined) return input['password'] ?? input['passwd'] ?? '';
   const end = await run.call({ file, args });
   if (end.kind !== 'exited') throw new Error('its password script could not be run');

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ProcessResult } from '../process/agent-process.ts';
 import { exitCodeOf } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';
-import { type AgentInput, type Guest, needsShell, passwordCommandOf, readGuests } from './proxmox-guest.ts';
+import { type AgentInput, type Guest, readGuests } from './proxmox-guest.ts';
 
 const pollMs = 1000;
 /** A power-off is safe without the reading, so it waits no longer for it. */
@@ -38,11 +38,7 @@ export async function callProxmoxAgent(
 ): Promise<ProcessResult> {
   const input = parseInput(text);
   const action = input['action']?.toLowerCase() ?? '';
-  const isSwitch = /^(on|off|reboot|enable|disable)$/.test(action);
-  // A power-off that cannot be confirmed would only end the service.
-  if (passwordCommandOf(input) === undefined && (isSwitch || /^(status|monitor)$/.test(action)))
-    return ended(1, needsShell);
-  if (isSwitch) return (await refusal(input, action, run)) ?? callAgent();
+  if (/^(on|off|reboot|enable|disable)$/.test(action)) return (await refusal(input, action, run)) ?? callAgent();
   const end = await callAgent();
   const code = exitCodeOf(end);
   const isOff = action === 'status' && code === 2;

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { proxmox } from '../../../../src/admin/procedures/fencing/kinds/proxmox.ts';
+import { passwordCommandOf } from '../../../../src/io/fencing/proxmox-guest.ts';
 import { devicePassword, type MockMachine, proxmoxMock, serveMock } from '../../../support/fence-devices/mocks.ts';
 import { agentHead, openFenceBench, target } from './bench.ts';
 
@@ -137,17 +138,25 @@ it('powers a guest on although the first reading fails', async () => {
   expect(await ask({ switchOn: true })).toMatchObject({ ok: true });
 });
 
-it.each(['cat /a | head -1', 'echo "$PASSWORD"', 'HOME=/root pass pve', "echo 'open", 'cat ~/password'])(
-  'switches and confirms nothing, and fails its periodic test, if only a shell can run the password script %s',
-  async (script) => {
-    const { bench } = await guest(false, hibernated(), { password_script: script });
-    const detail = expect.stringContaining('needs a shell');
-    expect(await bench.fence('off')).toMatchObject({ outcome: 'failed', detail });
-    const test = await bench.fencer.probe({ device: 'fence_pve', target, timeoutMs: 60_000 });
-    expect(test).toMatchObject({ ok: false, detail });
-    expect(bench.lines('actions')).toEqual([]);
-  },
-);
+it.each([
+  'cat /a | head -1',
+  'echo "$PASSWORD"',
+  'HOME=/root pass pve',
+  "echo 'open",
+  'cat ~/password',
+  'exec cat /a',
+  "echo 'a\\b'",
+])('powers off, but confirms nothing and fails the periodic test, if only a shell can run %s', async (script) => {
+  const { bench } = await guest(true, {}, { password_script: script });
+  const detail = expect.stringContaining('needs a shell');
+  expect(await bench.probe()).toMatchObject({ ok: false, detail });
+  expect(await bench.fence('reset')).toMatchObject({ outcome: 'unknown', detail });
+  expect(bench.lines('actions')).toEqual(['monitor', 'off', 'status']);
+});
+
+it('needs no shell for a password script with a letter outside ASCII', () => {
+  expect(passwordCommandOf({ passwd_script: '/etc/ha.d/passwört pve' })).toEqual(['/etc/ha.d/passwört', 'pve']);
+});
 
 const quotedPassword = `'${devicePassword.replace("'", `'"'"'`)}'`;
 
