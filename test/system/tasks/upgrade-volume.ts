@@ -57,6 +57,7 @@ function story(site: KernelSite, previous: string): Story {
     const { sent, failed } = await pair.writers.countDuring(work, patienceMs);
     const pause = (pair.longestPauseMs(sinceMs) / 1000).toFixed(1);
     console.log(`        ${failed} of ${sent} writes failed; longest pause ${pause} s`);
+    assert.ok(sent > 0, 'The clients have sent no write.');
     return { mounts: pair.mounts.history.slice(mountsBefore).map(({ name }) => name), failed };
   }
 
