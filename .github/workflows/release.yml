@@ -37,6 +37,8 @@ jobs:
       - name: Build and sign
         run: npm run release -- "$TAG" "$RUNNER_TEMP/node/x64" "$RUNNER_TEMP/node/arm64"
         env:
+          DEBFULLNAME: ${{ vars.DEBFULLNAME }}
+          DEBEMAIL: ${{ vars.DEBEMAIL }}
           PAIRBEAT_SIGNING_KEY: ${{ secrets.PAIRBEAT_SIGNING_KEY }}
           PAIRBEAT_SIGNING_PASSPHRASE: ${{ secrets.PAIRBEAT_SIGNING_PASSPHRASE }}
       - name: Install on Ubuntu
