@@ -87,7 +87,13 @@ export async function runPairbeat(
       return runProgram(argv, terminal, (program, finish) => addHelp(program, { terminal, finish }));
     }
     // commander would drop the action from `help COMMAND ACTION`.
-    if (argv.length > 2) return runPairbeat([...argv.slice(1), '--help'], terminal, services);
+    if (argv.length > 2) {
+      const code = await runPairbeat([...argv.slice(1), '--help'], terminal, services);
+      const words = argv.slice(1).filter((word) => /^\w[\w-]*$/.test(word));
+      if (words.length > 1)
+        terminal.error(`\nTo search the manual, run "pairbeat help --search ${words.join(' ')}".\n`);
+      return code;
+    }
   }
   const adders = new Set(await Promise.all(neededFor(argv).map((name) => loaders[name]())));
   return runProgram(argv, terminal, (program, finish) => {

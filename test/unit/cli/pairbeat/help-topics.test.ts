@@ -41,6 +41,13 @@ it('prefers a command to a page of the same name, unless it is asked to search',
   expect((await topicsOf('--search', 'witness'))[0]).toBe('configure/witness');
 });
 
+it("names the search for words that follow a command, because the command's help may not cover them", async () => {
+  const { out, error, code } = await help('backup', 'volume');
+  expect([code, out]).toEqual([0, expect.stringMatching(/^Usage: pairbeat backup /)]);
+  expect(error).toContain('"pairbeat help --search backup volume"');
+  expect((await topicsOf('--search', 'backup', 'volume')).slice(0, 3)).toContain('configure/volume');
+});
+
 it('lists only the pages that contain every word, in any capitals', async () => {
   const both = await topicsOf('REDFISH', 'proxmox');
   expect(both).toContain('configure/fencing');
