@@ -13,6 +13,7 @@ const log = (line: string): void => void process.stderr.write(`${line}\n`);
 
 function fail(reason: string): never {
   log(`The Compose project ${name} has failed: ${reason}`);
+  log(`"docker compose --project-name ${name} logs" shows the output of its containers.`);
   process.exit(1);
 }
 
