@@ -23,14 +23,16 @@ const withPlan = (task: string): string[] => [`${task} --dry-run --json`, `${tas
 
 const initLines = withPlan('init node2 --address 192.168.122.120 --service shop --deadtime 5');
 const databaseLines = withPlan(`add postgresql --address ${serviceAddress}`);
-/** These commands exist since release 1.2.0. */
 const taskLines = [
   'guard-units --off --json',
   'guard-units --json',
   ...['add service portal', 'remove portal', 'add web --password-file -', 'remove web'].flatMap(withPlan),
   ...withPlan('patch --watch 1').map((line) => `${line} -- true`),
-  ...['remove postgresql', 'remove --all'].flatMap(withPlan),
+  ...withPlan('remove postgresql'),
 ];
+const backupFile = '/root/pairbeat.backup';
+const since = (first: Release, lines: readonly string[]): readonly string[] =>
+  record === undefined || isAtLeast(record, first) ? lines : [];
 
 function storyOf(site: Site): Story {
   const facts: Fact[] = [];
@@ -50,7 +52,10 @@ function storyOf(site: Site): Story {
     ...stepsOf(initLines),
     'a fence device protects the pair': () => addFenceDevice(site),
     ...stepsOf(databaseLines),
-    ...stepsOf(record === '1.1.0' ? [] : taskLines),
+    ...stepsOf(since('1.2.0', taskLines)),
+    ...stepsOf(since('1.3.0', [`backup ${backupFile} --json`])),
+    ...stepsOf(since('1.2.0', withPlan('remove --all'))),
+    ...stepsOf(since('1.3.0', withPlan(`restore ${backupFile}`))),
     async 'the answers have every frozen field'() {
       const frozen = recorded
         .filter((release) => record === undefined || !isAtLeast(release, record))

@@ -22,7 +22,13 @@ import type { CheckContext } from '../../../src/readiness/check.ts';
 import { acceptable } from '../../../src/readiness/ports/acceptable.ts';
 import { backendsCheck } from '../../../src/readiness/ports/backends-check.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
-import { expectOpensWhole, recordNames } from './record-readers.ts';
+import {
+  expectBackupOpensWhole,
+  expectOpensWhole,
+  expectWorkContinues,
+  laterRecordNames,
+  recordNames,
+} from './record-readers.ts';
 import { isAtLeast, releases, unpackStoredFiles } from './releases.ts';
 import { expectTasksResumable } from './task-records.ts';
 
@@ -153,5 +159,21 @@ describe.each(releases.filter((release) => isAtLeast(release, '1.1.0')))('the re
       const peer = await unitExchange(link, 'db', recordDirectory(stateDir, pgdata))([]);
       expect(peer?.units).toEqual(text.split(' '));
     }
+  });
+
+  if (!isAtLeast(release, '1.3.0')) return;
+
+  it.each(laterRecordNames)('%s opens whole in every version', async (name) => {
+    for (const { stateDir } of versionsOf(name)) await expectOpensWhole(stateDir, name);
+  });
+
+  it('a backup opens whole, with the settings of both hosts', () => {
+    const { images } = expectBackupOpensWhole(join(folder, 'pairbeat.backup'));
+    const withSettings = { trees: { 'state/rehearsal-setting.json': [{}], 'state/data-judged': [{}] } };
+    expect(images).toMatchObject([withSettings, withSettings]);
+  });
+
+  it('a new daemon continues the planned work in every phase', async () => {
+    for (const { stateDir } of versionsOf('planned-work')) await expectWorkContinues(stateDir);
   });
 });

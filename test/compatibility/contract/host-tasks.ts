@@ -1,4 +1,5 @@
-/** Uses the commands of release 1.2.0 on whole hosts, so that record-hosts.ts sees their records. */
+/** Uses the commands of release 1.2.0 and later ones on whole hosts, so that record-hosts.ts sees their records. */
+import assert from 'node:assert/strict';
 import type { Host } from '../../system/hosts/host.ts';
 import type { Site } from '../../system/hosts/site.ts';
 import { until } from '../../system/postgresql/database.ts';
@@ -7,11 +8,22 @@ import { until } from '../../system/postgresql/database.ts';
 export const taskRecords: readonly string[] = [
   ...['procedure.json', 'unit-guard.json', 'health-failover.json', 'requests.json', 'earlier-failures.json'],
   ...['compared.json', 'accepted-backends', 'files/state.json', 'files/undo.json', 'verdict'],
+  ...[
+    'rehearsal-setting.json',
+    'rehearsal-result.json',
+    'rehearsal-accepted.json',
+    'data-folders.json',
+    'planned-work',
+  ],
 ];
 
 const serverOn = (port: number): string =>
   `/usr/bin/node -e "http.createServer((_, answer) => answer.end()).listen(${port})"`;
 const portalUnit = `[Service]\nEnvironment=BACKEND_URL=http://127.0.0.1:9000\nExecReload=/bin/true\nExecStart=${serverOn(8080)}\n`;
+const notesUnit = `[Service]
+StateDirectory=notes
+ExecStart=/bin/sh -c 'exec sleep infinity 3>>/var/lib/notes/notes.db 4</srv/notes/page'
+`;
 const portalUrl = 'http://192.168.122.120:8080/';
 
 const stored = (host: Host, name: string): string => host.read(`/var/lib/heartbeat/${name}`);
@@ -74,6 +86,29 @@ async function copyFiles(host: Host): Promise<void> {
   await host.must(['sh', '-c', 'echo second >/srv/site/page']);
   await pairbeat(host, 'files sync --yes');
   await pairbeat(host, 'files revert --yes');
+}
+
+/** The unit keeps data, and reads a file that differs between the hosts. This needs release 1.3.0. */
+export async function acceptDataAndRehearsal(site: Site): Promise<void> {
+  const [active] = rolesOf(site);
+  await site.both(async (host) => {
+    host.write('/etc/systemd/system/notes.service', notesUnit);
+    // The comparison would ignore the host's own name.
+    host.write('/srv/notes/page', host === active ? 'new' : 'old');
+    await host.must(['systemctl', 'daemon-reload']);
+  });
+  await active.must(['systemctl', 'start', 'notes']);
+  await pairbeat(active, 'add service notes --yes');
+  await until('the data folder is stored', () => stored(active, 'data-folders.json').includes('/var/lib/notes'));
+  const { stdout } = await active.run(['pairbeat', 'rehearse'], { timeoutMs: 300_000 });
+  assert.match(stdout, /\/srv\/notes\/page/);
+  await pairbeat(active, 'readiness accept');
+  await pairbeat(active, 'readiness accept --always /var/lib/notes');
+  await until('the acceptance is stored', () =>
+    site.hosts.some((host) => stored(host, 'rehearsal-accepted.json').includes('notes')),
+  );
+  await pairbeat(active, 'remove notes --yes');
+  await pairbeat(active, 'rehearse --automatic off');
 }
 
 export async function failStart(site: Site): Promise<void> {

@@ -14,7 +14,7 @@ import { cutAllPower, cutReplication, restoreReplication } from '../../system/po
 import { dataDirectoryOf, sql } from '../../system/postgresql/pair.ts';
 import { attachWatchdogs } from '../../system/postgresql/witness.ts';
 import { addFenceDevice, addPostgresql, bothReturn, init, install, packages } from '../../system/power-cuts/pair.ts';
-import { failStart, performTasks, taskRecords } from './host-tasks.ts';
+import { acceptDataAndRehearsal, failStart, performTasks, taskRecords } from './host-tasks.ts';
 import { isAtLeast, packStoredFiles, type Release, releases } from './releases.ts';
 
 const [release, packageFile] = new Command('npm run contract:record-hosts --')
@@ -89,7 +89,10 @@ await enterHosts(import.meta.url, { packageFile, packages }, async (site: Site):
     await performTasks(site);
     await site.both((host) => host.must(['systemctl', 'enable', 'pg_dump@17-main.timer']));
   }
+  const hasBackup = isAtLeast(release, '1.3.0');
+  if (hasBackup) await acceptDataAndRehearsal(site);
   await site.hosts[0].must(addPostgresql);
+  if (hasBackup) await site.hosts[0].must(['pairbeat', 'backup', '/mnt/shared/records/pairbeat.backup']);
   const database = new Database(site, undefined);
   await rewind(database);
   await testWatchdog(database);

@@ -1,9 +1,15 @@
-/** Opens the JSON records that are new in release 1.2.0. Their readers treat an unreadable record as none. */
+/** Opens the JSON records of release 1.2.0 and later ones. Their readers treat an unreadable record as none. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { gunzipSync } from 'node:zlib';
+import { expect, vi } from 'vitest';
 import { applyGuard, type GuardMachine } from '../../../src/admin/local/unit-guard/apply.ts';
+import { type Backup, readBackup } from '../../../src/admin/procedures/backup/backup-file.ts';
+import { restoredCib } from '../../../src/admin/procedures/backup/restored-cib.ts';
+import type { Cib } from '../../../src/core/cib/model.ts';
+import { parseCib } from '../../../src/core/cib/xml.ts';
+import { PlannedWork, type WorkParts } from '../../../src/daemon/alerts/planned-work.ts';
 import { parseRecords, recordsFile } from '../../../src/daemon/failures/records.ts';
 import { failoverSetting } from '../../../src/daemon/health/failover-setting.ts';
 import { requestSetting } from '../../../src/daemon/requests/setting.ts';
@@ -28,7 +34,8 @@ async function requestsIn(stateDir: string): Promise<unknown> {
   const { channel, hidden } = new TestLink('node1', 'node2');
   const setting = requestSetting(channel, createDurableFiles(stateDir));
   await setting.load();
-  return { serial: JSON.parse(hidden.get('#host-requests') ?? '{}').serial, requests: setting.current() };
+  const { serial } = JSON.parse(hidden.get('#host-requests') ?? '{}');
+  return { serial, requests: setting.current(), ...(setting.awaited.length > 0 && { awaited: setting.awaited }) };
 }
 
 async function unitGuardIn(folder: string): Promise<unknown> {
@@ -58,7 +65,7 @@ const readers: Readonly<Record<string, (folder: string) => unknown>> = {
   'files/undo.json': (stateDir) => readJournal({ stateDir }),
 };
 
-const unreleasedReaders: typeof readers = {
+const laterReaders: typeof readers = {
   'rehearsal-setting.json': (stateDir) => readRehearsal(stateDir, 'setting'),
   'rehearsal-result.json': (stateDir) => readRehearsal(stateDir, 'result'),
   'rehearsal-accepted.json': (stateDir) => readRehearsal(stateDir, 'accepted'),
@@ -66,10 +73,31 @@ const unreleasedReaders: typeof readers = {
 };
 
 export const recordNames: readonly string[] = Object.keys(readers);
-/** Release 1.2.0 does not have these. */
-export const unreleasedRecordNames: readonly string[] = Object.keys(unreleasedReaders);
+/** These are new in release 1.3.0. */
+export const laterRecordNames: readonly string[] = Object.keys(laterReaders);
 
 export async function expectOpensWhole(folder: string, name: string): Promise<void> {
   const written = JSON.parse(readFileSync(join(folder, name), 'utf8').replace(/^pairbeat-file .*\n/, ''));
-  expect(await (readers[name] ?? unreleasedReaders[name]!)(folder)).toEqual(written);
+  expect(await (readers[name] ?? laterReaders[name]!)(folder)).toEqual(written);
+}
+
+/** A new daemon stores the work again, but forgets which node is away. It would ignore an old record. */
+export async function expectWorkContinues(stateDir: string): Promise<void> {
+  const written = JSON.parse(readFileSync(join(stateDir, 'planned-work'), 'utf8').replace(/^pairbeat-file .*\n/, ''));
+  delete written.note.away;
+  const disk = { read: createDurableFiles(stateDir).read, write: vi.fn() };
+  const work = new PlannedWork({ disk, bootId: written.bootId, nowMs: () => 0 } as unknown as WorkParts);
+  vi.useFakeTimers({ toFake: ['Date', 'setInterval'], now: written.beganWallMs });
+  await work.open().finally(() => vi.useRealTimers());
+  expect(JSON.parse(new TextDecoder().decode(disk.write.mock.lastCall?.[1]))).toEqual(written);
+}
+
+/** Reads a file of `pairbeat backup` as `pairbeat restore` does. */
+export function expectBackupOpensWhole(path: string): Backup {
+  const written: Backup = JSON.parse(gunzipSync(readFileSync(path)).toString());
+  expect(readBackup(path)).toEqual({ ok: true, value: written });
+  if (written.cib === undefined) return written;
+  const { cib } = (parseCib(written.cib) as { value: { cib: Cib } }).value;
+  expect(restoredCib(cib, [], written.needs.units)).toMatchObject({ ok: true });
+  return written;
 }

@@ -7,7 +7,7 @@ import { departures } from './departures.ts';
 import { type Fact, parseFacts } from './facts.ts';
 
 /** Oldest first. The first two had no version number of their own. */
-export const releases = ['838c15b', '0373321f', '1.0.0', '1.1.0', '1.2.0'] as const;
+export const releases = ['838c15b', '0373321f', '1.0.0', '1.1.0', '1.2.0', '1.3.0'] as const;
 export type Release = (typeof releases)[number];
 
 export const isAtLeast = (release: Release, first: Release): boolean =>

@@ -34,6 +34,15 @@ const hostCommands = asJson(
   ...['health-failover --off', 'request', 'request add', 'request remove', 'resume'],
 );
 
+/** It is in the state directory, so that the recording keeps it. */
+const backupFile = '/var/lib/heartbeat/pairbeat.backup';
+/** The first status names what `upgrade` turns on. Without systemd, `rehearse` and `restore` are refused. */
+const upkeepCommands = asJson(
+  'pairbeat',
+  ...['rehearse --automatic off', 'rehearse', 'status', 'upgrade --dry-run', 'upgrade --yes', 'upgrade'],
+  ...['readiness --judge-data', 'readiness --no-rehearsal', `backup ${backupFile}`, 'restore /run/nosuch --dry-run'],
+);
+
 /** Each host of the crm pair has a folder of its own at this path, with different files. */
 export const copiedFolder: string = '/var/opt/site';
 
@@ -83,6 +92,11 @@ export const haresourcesStages: Stages = {
     ],
     '1.1.0': everydayCommands,
     '1.2.0': [...hostCommands, 'verb status', 'GET /api/status'],
+    '1.3.0': [
+      ...asJson('pairbeat', 'help --all', 'help topics', 'help configure/witness', 'help --search witness'),
+      ...asJson('pairbeat', 'help nosuchword'),
+      ...upkeepCommands,
+    ],
   },
   alone: {
     '838c15b': [
@@ -149,6 +163,7 @@ export const crmStages: Stages = {
       ...asJson('pairbeat', 'add alert ops@example.com --dry-run', 'remove alert --dry-run'),
       ...asJson('pairbeat', 'remove fencing --dry-run', 'remove nosuch --dry-run', 'volume', 'volume grow --dry-run'),
     ],
+    '1.3.0': [...upkeepCommands, 'verb status', 'GET /api/status'],
   },
   alone: {
     '0373321f': ['pairbeat status --json', 'crm status --json', 'stonith_admin --history node2', ...pages],

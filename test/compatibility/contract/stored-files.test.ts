@@ -26,9 +26,16 @@ import type { Log } from '../../../src/ports/log.ts';
 import { verdictConditions } from '../../../src/protocol/alerts.ts';
 import { defaultDirectories } from '../../../src/protocol/directories.ts';
 import { isPasswordOf, parseAccounts } from '../../../src/protocol/web-accounts.ts';
+import { isDataJudged } from '../../../src/readiness/data/record.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { webPassword } from './caller.ts';
-import { expectOpensWhole, recordNames, unreleasedRecordNames } from './record-readers.ts';
+import {
+  expectBackupOpensWhole,
+  expectOpensWhole,
+  expectWorkContinues,
+  laterRecordNames,
+  recordNames,
+} from './record-readers.ts';
 import { unpackStoredFiles } from './releases.ts';
 import { releasesWith, scenarios } from './scenarios.ts';
 import { copiedFolder } from './steps.ts';
@@ -120,9 +127,12 @@ const readers: readonly (readonly [RegExp, (file: StoredFile) => void | Promise<
   ],
   [new RegExp(`^state/(${Object.keys(records).join('|')})$`), openRecord],
   [
-    new RegExp(`^state/(${[...recordNames, ...unreleasedRecordNames].join('|')})$`),
+    new RegExp(`^state/(${[...recordNames, ...laterRecordNames].join('|')})$`),
     ({ path, stateDir }) => expectOpensWhole(stateDir, relative(stateDir, path)),
   ],
+  [/^state\/planned-work$/, ({ stateDir }) => expectWorkContinues(stateDir)],
+  [/^state\/data-judged$/, ({ stateDir }) => expect(isDataJudged(stateDir)).toBe(true)],
+  [/^state\/pairbeat\.backup$/, ({ path }) => expect(expectBackupOpensWhole(path).nodes).toEqual(['node1', 'node2'])],
   [
     /^state\/files\/previous\//,
     ({ path, stateDir }) => {

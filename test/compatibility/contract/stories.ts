@@ -21,9 +21,15 @@ const changingFiles: readonly string[] = [
   ),
   '/etc/ha.d/files.json',
 ];
-const lastingFiles: string = '/var/lib/heartbeat/crm/cib.xml /etc/drbd.d/pairbeat-*.res';
-/** The record of `add web` has the page's key, which does not belong in the repository. */
+const lastingFiles: string = '/var/lib/heartbeat/crm/cib.xml /etc/drbd.d/pairbeat-*.res /etc/ha.d/fencing/*/*/*';
+/** The records of `add web` and `add witness` have keys, which do not belong in the repository. The latter uses Base64. */
 const privateKey: RegExp = /-----BEGIN [A-Z ]*PRIVATE KEY-----[^-]*-----END [A-Z ]*PRIVATE KEY-----/g;
+const encodedPem: RegExp = /LS0tLS1CRUdJTi[\w+/]+=*/g;
+
+const withoutKeys = (text: string): string =>
+  text
+    .replace(privateKey, 'a private key')
+    .replace(encodedPem, (pem) => btoa(atob(pem).replace(privateKey, 'a private key')));
 
 function releaseToRecord(): Release | undefined {
   const name = process.env['PAIRBEAT_RECORD'];
@@ -46,22 +52,27 @@ export function checkAnswer(name: string, output: string): void {
   writeFileSync(factsFile(recording, part), formatFacts(missingFrom(frozen, facts)));
 }
 
-/** Runs `work`. During a recording, it also keeps the files that the hosts store meanwhile, as NODE-NUMBER/PATH. */
-export async function keepStoredFiles<T>(name: string, hosts: readonly AnyHost[], work: () => Promise<T>): Promise<T> {
+/** Runs `work`. During a recording, it also keeps the usual files that the hosts store meanwhile, and `more`, as NODE-NUMBER/PATH. */
+export async function keepStoredFiles<T>(
+  name: string,
+  hosts: readonly AnyHost[],
+  work: () => Promise<T>,
+  more: readonly string[] = [],
+): Promise<T> {
   if (recording === undefined) return work();
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-contract-'));
-  const seen = new Set<string>(['']);
+  const seen = new Set<string>();
   async function keep(host: AnyHost, path: string): Promise<void> {
     const text = await host.read(path);
-    if (seen.has(text)) return;
+    if (text === '' || seen.has(path + text)) return;
     const copy = join(folder, `${host.name}-${String(seen.size).padStart(3, '0')}`, path);
-    seen.add(text);
+    seen.add(path + text);
     mkdirSync(dirname(copy), { recursive: true });
-    writeFileSync(copy, text.replace(privateKey, 'a private key'));
+    writeFileSync(copy, withoutKeys(text));
   }
   let isDone = false;
   const watchers = hosts.map(async (host) => {
-    for (; !isDone; await sleep(10)) for (const path of changingFiles) await keep(host, path);
+    for (; !isDone; await sleep(10)) for (const path of [...changingFiles, ...more]) await keep(host, path);
     const { stdout } = await host.run(['sh', '-c', `ls ${lastingFiles}`]);
     for (const path of stdout.match(/\S+/g) ?? []) await keep(host, path);
   });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { checkAnswer } from '../../compatibility/contract/stories.ts';
 import type { Host } from '../hosts/host.ts';
 import { Database, queryWhenAdmitted } from '../postgresql/database.ts';
 import { cutAllPower } from '../postgresql/faults.ts';
@@ -77,7 +78,7 @@ export const rehearseCrash: PairEvent = async ({ site }) => {
     host.remove(dropIn);
     await systemctl(host, 'daemon-reload');
   });
-  await passive.must(['pairbeat', 'rehearse']);
+  checkAnswer('rehearse', await pairbeat(passive, 'rehearse', '--json'));
 };
 
 export const cutPrimary: PairEvent = async (pair) => losePower(pair, (await databaseOf(pair).redundant()).primary);

@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { checkAnswer } from '../../compatibility/contract/stories.ts';
 import { run } from '../hosts/commands.ts';
 import { clientAddress } from '../hosts/network.ts';
 import { Database } from '../postgresql/database.ts';
@@ -21,6 +22,11 @@ import { onlyWriter, projectFile, projectUnit } from './project.ts';
 
 const webhook: string = `http://${clientAddress}:8080/alerts`;
 const siteFile: string = '/etc/nginx/conf.d/edition.conf';
+/** The lab's status lacks these fields. Others are left out, because they depend on the moment. */
+const steadyFields: string[] = [
+  ...['fencingGaps', 'losses', 'node', 'name', 'isAccepted', 'text', 'warning'],
+  ...['rehearsal', 'lastMs', 'requests', 'unit', 'url', 'alertRecipients'],
+];
 let edition: number = 0;
 
 const answerOf = async (url: string): Promise<string> =>
@@ -81,7 +87,8 @@ export const service: Feature = {
 };
 
 export const compose: Feature = {
-  add: ({ site }) => task(site.hosts[0], 'add', 'service', projectFile),
+  add: async ({ site }) =>
+    checkAnswer('add service FILE', await pairbeat(site.hosts[0], 'add', 'service', projectFile, '--yes', '--json')),
   works: ({ site }) =>
     until('the container runs on the active host', async () => (await onlyWriter(site)) === activeHost(site)),
   async isRemoved({ site }) {
@@ -102,6 +109,8 @@ export const alert: Feature = {
     await once(server.listen(8080, clientAddress).unref(), 'listening');
     await frozenTask(site.hosts[0], 'add alert', webhook);
     await task(site.hosts[0], 'add', 'alert', ...mails.mail);
+    const { stdout } = await site.hosts[0].run(['pairbeat', 'status', '--json']);
+    checkAnswer('status', JSON.stringify(JSON.parse(stdout), steadyFields));
   },
   async works({ site, alerts }) {
     const before = alerts.length;

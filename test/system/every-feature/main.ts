@@ -8,6 +8,7 @@ import { startSink } from '../tasks/mail-sink.ts';
 import * as events from './events.ts';
 import * as features from './features.ts';
 import { type Feature, installHosts, type Pair, type PairEvent, packages, untilProtected } from './pair.ts';
+import { projectUnit } from './project.ts';
 
 /** The test syncs no file of the product, so the first power cut of each host shows what the commands have kept. */
 const story: Readonly<Record<string, Feature | PairEvent>> = {
@@ -58,7 +59,8 @@ function stepsOf(pair: Pair): Step[] {
 
 await enterHosts(import.meta.url, { packages }, async (site) => {
   const steps = stepsOf({ site, alerts: [], mails: startSink() });
-  const hasPassed = await keepStoredFiles('every-feature', site.hosts, () => reportSteps(steps));
+  const stored = [projectUnit, '/var/lib/heartbeat/files/was-patched'];
+  const hasPassed = await keepStoredFiles('every-feature', site.hosts, () => reportSteps(steps), stored);
   if (!hasPassed) await keepEvidence(site, 'every-feature');
   return exitCode();
 });

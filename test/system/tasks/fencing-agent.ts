@@ -1,5 +1,6 @@
 /** `npm test -- task-fencing-agent [STORY...]`: `pairbeat add fencing AGENT` with the stock `fence_eps`, against a mock. `TASK_TRANSCRIPT=1` prints the output. */
 import assert from 'node:assert/strict';
+import { checkAnswer, keepStoredFiles } from '../../compatibility/contract/stories.ts';
 import { devicePassword } from '../../support/fence-devices/mocks.ts';
 import { StripMock } from '../../support/fence-devices/strip-mock.ts';
 import { exitCode } from '../../support/results.ts';
@@ -95,11 +96,15 @@ function storiesOn(site: Site, strip: StripMock): Record<string, Story> {
     },
     strip: {
       'each node is reset once': async () => {
-        assert.match(await type(stripCommand()), /This host is reset now.* PROTECTED: /);
+        checkAnswer('add fencing AGENT --dry-run', await node1.must([...stripCommand(), '--dry-run', '--json']));
+        const output = await keepStoredFiles('fencing-agent', site.hosts, () => type(stripCommand()));
+        assert.match(output, /This host is reset now.* PROTECTED: /);
         assert.deepEqual(strip.switched, ['1/02 off', '1/02 on', '1/01 off', '1/01 on']);
       },
       'a repeated run changes nothing': async () => {
         assert.match(await type(stripCommand()), /already configured/);
+        // The first run cannot answer, because it resets its own host.
+        checkAnswer('add fencing AGENT', await node1.must([...stripCommand(), '--json']));
         assert.doesNotMatch((await node1.run(['crm', 'doctor'])).stdout, /fence-node/);
       },
       'only the files of root have the password': async () => {

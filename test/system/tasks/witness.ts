@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { lstatSync } from 'node:fs';
 import { watchdogFiles } from '../../../src/readiness/host/watchdog-check.ts';
+import { checkAnswer, keepStoredFiles } from '../../compatibility/contract/stories.ts';
 import { exitCode } from '../../support/results.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Host } from '../hosts/host.ts';
@@ -138,8 +139,14 @@ await enterHosts(import.meta.url, { packages: [...basePackages, 'corosync-qnetd'
         server.write('/etc/default/corosync-qnetd', 'COROSYNC_QNETD_OPTIONS="-s req"\n');
         server.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'));
         await systemctl(server, 'start', 'corosync-qnetd', 'ssh');
-        const { protection } = await json('add', 'witness', 'qnetd', server.address, ...watchdog, '--yes');
-        assert.equal(protection, 'PROTECTED');
+        const add = (flag: string) =>
+          pairbeat(node1, 'add', 'witness', 'qnetd', server.address, ...watchdog, flag, '--json');
+        checkAnswer('add witness --dry-run', await add('--dry-run'));
+        const { record, unit, dropIn } = watchdogFiles;
+        const stored = [record, unit, dropIn, '/var/lib/heartbeat/witness-change.json'];
+        const answer = await keepStoredFiles('witness', site.hosts, () => add('--yes'), stored);
+        checkAnswer('add witness', answer);
+        assert.equal(JSON.parse(answer).protection, 'PROTECTED');
       },
     },
     haresources: {

@@ -41,7 +41,7 @@ interface WitnessSteps extends PairNode {
   readonly discard: NodeStep<{ readonly unused?: WitnessChoice | undefined; readonly of?: Stage }, boolean>;
 }
 
-const parseStages: JsonParser<Stages> = jsonParser({ type: 'object', required: ['before', 'armed', 'after'] });
+export const parseStages: JsonParser<Stages> = jsonParser({ type: 'object', required: ['before', 'armed', 'after'] });
 
 export const witnessSteps: StepTable<WitnessSteps> = {
   name: 'witness',

@@ -113,7 +113,7 @@ it('keeps the fields of rehearse --json', async () => {
     hosts[node].observations = [crash];
     facts.push(...(await factsOf('rehearse')));
   }
-  const frozen = parseFacts(readFileSync(productFile('test/support/data/unreleased/rehearse.facts'), 'utf8'));
+  const frozen = parseFacts(readFileSync(productFile('test/support/data/samples/rehearse.facts'), 'utf8'));
   expect(frozen).not.toEqual([]);
   expect(missingFrom(facts, frozen)).toEqual([]);
 });
