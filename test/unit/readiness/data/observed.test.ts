@@ -255,3 +255,9 @@ describe('the observer of closed files', () => {
     expect(fs.readdirSync('/proc/self/fd')).toHaveLength(before);
   });
 });
+
+it('does not search all of /var/lib for a unit whose properties lack its name', () => {
+  const isLocal = vi.fn(() => false);
+  expect(presentData(parseProperties(''), isLocal)).toEqual([]);
+  expect(isLocal).not.toHaveBeenCalled();
+});
