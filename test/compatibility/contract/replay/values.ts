@@ -7,7 +7,7 @@ import type { Answer } from '../caller.ts';
 const sentences = /\.(text|reason|reasons\[\]|advice|fix|because|detail|message)$/;
 const measurements =
   /\.((uptime|lastHeard|peerStatement|age|took)Ms|time|last-rc-change|(exec|queue)-time|counters|lastFailover)$/;
-const identities = /\.(pid|hostPid|uuid|generation|product\.version)$/;
+const identities = /\.(pid|hostPid|uuid|generation|product\.version|upgrade\.builds\.\w+)$/;
 /** The series whose values or labels depend on time. */
 const measuredSeries = /^(\w+_seconds|pairbeat_events_total|pairbeat_build_info)\b/;
 /** Either node may become the coordinator, depending on whose planner is ready first. */
