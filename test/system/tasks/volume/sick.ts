@@ -76,7 +76,8 @@ const primaryGivesWay =
 const fileSystemFails: Fault = async (pair, { primary }) => {
   const [mounts, device] = [pair.mounts.history.length, `drbd${await minorOn(primary)}`];
   await shell(primary, `cd /proc/fs/ext4/${device}; cat options >/run/options; mount --bind /run/options options`);
-  await shell(primary, `echo test >/sys/fs/ext4/${device}/trigger_fs_error`);
+  // If the journal is aborted during a synchronous rename, ext4 reports a success and stores nothing, also on a plain disk.
+  await pair.writers.betweenUploads(() => shell(primary, `echo test >/sys/fs/ext4/${device}/trigger_fs_error`));
   await pair.serves();
   assert.ok(pair.mounts.history.length > mounts, 'The file system has accepted writes after its error.');
 };

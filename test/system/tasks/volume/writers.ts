@@ -70,9 +70,24 @@ export class Writers {
   #lastNumber: number = 0;
   #isStopped: boolean = false;
   #tally: Tally | undefined;
+  #uploads: number = 0;
+  #uploadsHeld: Promise<unknown> = Promise.resolve();
 
   writeFiles(write: Send = putFile): void {
-    void this.#write(write, this.files);
+    void this.#write(async (number, connectMs) => {
+      await this.#uploadsHeld;
+      this.#uploads += 1;
+      return write(number, connectMs).finally(() => {
+        this.#uploads -= 1;
+      });
+    }, this.files);
+  }
+
+  /** Runs `work` while no file is being written. The rows continue. */
+  async betweenUploads(work: () => Promise<unknown>): Promise<void> {
+    const done = waitUntil('no upload is under way', 60_000, () => this.#uploads === 0).then(work);
+    this.#uploadsHeld = done.catch(() => {});
+    await done;
   }
 
   writeRows(write: Send = insertRow): void {
