@@ -44,10 +44,10 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
     assert.equal((await patch(host, ...quickly, ...upgrade)).code, 0);
     await bothArePatched();
   }
-  async function stops(flaw: Flaw, message: RegExp): Promise<void> {
+  async function stops(flaw: Flaw, message: RegExp, ...options: string[]): Promise<void> {
     const [active, good] = [activeHost(site), await served()];
     await publish(flaw);
-    const { code, stderr } = await patch(active, 'patch', '--yes', ...upgrade);
+    const { code, stderr } = await patch(active, 'patch', '--yes', ...options, ...upgrade);
     assert.notEqual(code, 0);
     assert.match(stderr.replace(/\s+/g, ' '), message);
     await database.serves(active);
@@ -102,10 +102,12 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
     broken: {
       'a package that cannot be installed stops the patch': () =>
         stops('uninstallable', /failed on node. with exit code 100/),
-      'a service that crashes moves back': () =>
-        stops('crashes', /has failed on node.*not patched/).then(namesPassiveHost),
-      'a service that answers with errors moves back': () =>
-        stops('errs', /has failed on node.*not patched/).then(namesPassiveHost),
+      'a service that crashes in the rehearsal does not move': () =>
+        stops('crashes', /the rehearsal of shop has failed on node., so nothing was moved/),
+      'without a rehearsal, a service that crashes moves back': () =>
+        stops('crashes', /has failed on node.*not patched/, '--no-rehearsal').then(namesPassiveHost),
+      'and so does a service that answers with errors': () =>
+        stops('errs', /has failed on node.*not patched/, '--no-rehearsal').then(namesPassiveHost),
       'the next good package repairs the pair': async () => {
         await patches(activeHost(site));
         await until('the status has no finding', async () => /^PROTECTED/.test(await statusOn(passive())));
