@@ -70,7 +70,11 @@ export const files: Feature = {
     host.write(siteFile, `server { listen 8081; return 200 "${wanted}"; }\n`);
     // This only spares the wait for the next regular check.
     await host.run(['pairbeat', 'readiness', '--no-rehearsal']);
-    await until(`the client gets ${wanted}`, async () => (await answerOf(`http://${serviceAddress}:8081/`)) === wanted);
+    const hasArrived = async (): Promise<boolean> => (await answerOf(`http://${serviceAddress}:8081/`)) === wanted;
+    await until(`the client gets ${wanted}`, hasArrived).catch(async (error: Error) => {
+      const { stdout, stderr } = await host.run(['pairbeat', 'files']);
+      assert.fail(`${error.message}. "pairbeat files" on ${host.name} says: ${stdout}${stderr}`);
+    });
   },
   isRemoved: ({ site }) => site.both((host) => assert.match(host.read(siteFile), new RegExp(`"edition ${edition}"`))),
 };

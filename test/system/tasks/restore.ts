@@ -114,6 +114,8 @@ function story(site: Site, node1: Host, node2: Host): Story {
           assert.match((await pressCtrlC(node1, [...restore, '--yes'], 2)).stderr, /changes so far stay/);
         },
         async inspect() {
+          // The edit precedes the first comparison in the background.
+          passiveHost(site).write('/etc/nginx/conf.d/early.conf', 'server { listen 8082; return 200 "early"; }\n');
           await isServed(`http://${serviceAddress}:8081/`);
           assert.doesNotMatch(mails.join(), /without a result/);
           assert.deepEqual((await site.both((host) => runningOn(host, ['shop']))).flat(), []);
@@ -129,6 +131,7 @@ function story(site: Site, node1: Host, node2: Host): Story {
       assert.equal(await queryAsClient('select max(number) from ledger'), '7');
       await until('shop runs', async () => (await runningOn(node1, ['shop'])).length === 1);
     },
+    'an edit directly after the restore is copied': () => isServed(`http://${serviceAddress}:8082/`),
     'each host has its own files and settings again, and the printed commands have restored the constraints':
       async () => {
         assert.deepEqual(await site.both(choicesOf), choices);
