@@ -77,9 +77,13 @@ export async function runningTriggered(run: RunProgram, units: readonly UnitFact
   return triggered.ok ? success(triggered.value.filter(({ isActive }) => isActive)) : triggered;
 }
 
-/** Returns the last lines of a unit's log if the unit has failed. */
+/** Returns the last lines of a unit's log if the unit has failed, also while systemd still restarts it. */
 export async function failureLog(run: RunProgram, unit: string): Promise<string | undefined> {
-  return (await run(['systemctl', 'is-failed', '--', unit])).ok ? quoteLog(run, unit) : undefined;
+  const shown = await run(['systemctl', 'show', '--property=ActiveState,Result,NRestarts', '--', unit]);
+  const has = (line: RegExp): boolean => shown.ok && line.test(shown.value);
+  const isFailing = has(/^ActiveState=(de)?activating$/m) && has(/^Result=(?!success$)/m);
+  const isRestarting = has(/^ActiveState=activating$/m) && has(/^NRestarts=[1-9]/m);
+  return has(/^ActiveState=failed$/m) || isFailing || isRestarting ? quoteLog(run, unit) : undefined;
 }
 
 /** systemd logs these lines at each restart, so they would displace the cause of a failure. */

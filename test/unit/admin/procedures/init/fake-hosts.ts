@@ -101,8 +101,7 @@ export class FakeMachine {
 
   #run(argv: Argv): Result<string> {
     const [program, verb] = argv;
-    if (this.refuses(argv.join(' ')) || verb === 'is-failed')
-      return failure('init-command-failed', { command: argv.join(' ') });
+    if (this.refuses(argv.join(' '))) return failure('init-command-failed', { command: argv.join(' ') });
     if (program === 'ufw') this.isPortOpen = verb === 'allow';
     const id = argv.at(-1)!.replace(/(\.service|(?<!\.(socket|timer)))$/, '.service');
     const unit = this.units[id];
