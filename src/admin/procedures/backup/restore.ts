@@ -11,6 +11,7 @@ import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import { isChanging } from '../../drill/plan.ts';
 import { isProbing } from '../../everyday/units.ts';
 import type { FirewallBlock } from '../../firewall.ts';
+import { firstAgreementStep } from '../files/lifecycle.ts';
 import { hostNetwork } from '../init/host-network.ts';
 import { linkToAddress, readAddress } from '../init/networks.ts';
 import { isMoved, withNewLinks } from '../replace/addresses.ts';
@@ -215,6 +216,7 @@ function stepsOf(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): TaskS
   return [
     ...[...(isStarted ? [] : preparingSteps(plan, onBoth)), start].map((step) => ({ ...step, worksWithoutPeer: true })),
     ...(backup.witness === 'etcd' ? [renewWitnessStep(context)] : []),
+    ...(Object.keys(backup.copied).length > 0 ? [firstAgreementStep(context)] : []),
     ...(hasPage ? [{ ...restoreWeb(context, backup.nodes[1]), title: 'Start the web page on both hosts' }] : []),
     ...(serversOf(0).length + serversOf(1).length > 0 ? [startServers] : []),
   ].map((step) => ({ ...step, isIrreversible: true }) as TaskStep);

@@ -1,4 +1,4 @@
-/** The steps with which `pairbeat replace`, `pairbeat patch` and `pairbeat remove --all` take care of the kept paths. */
+/** The steps with which `replace`, `restore`, `patch` and `remove --all` take care of the kept paths. */
 import { escapeLine } from '../../../core/base/control-characters.ts';
 import { type Problem, type Result, success } from '../../../core/base/result.ts';
 import { clashesOf, merge } from '../../../core/kept-files/merge.ts';
@@ -36,6 +36,16 @@ export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep
     if (lost !== undefined) return { ok: false, problem: lost };
     problems.value.forEach(warn);
     return problems;
+  },
+});
+
+/** Hosts without an agreement cannot tell which of them was edited, so the first one must precede any edit. */
+export const firstAgreementStep = ({ pair, warn }: TaskContext): TaskStep => ({
+  title: 'Compare the paths of "pairbeat add files"',
+  async perform() {
+    const problems = await syncNow(pair, [], []);
+    (problems.ok ? problems.value : [problems.problem]).forEach(warn);
+    return success(undefined);
   },
 });
 

@@ -202,7 +202,11 @@ it("plans with each host's own devices, names the missing files, and starts pair
   ])
     expect(text).toContain(part);
   const titles = task.steps(checked.plan, {} as never).map(({ title }) => title);
-  expect(titles.slice(-2)).toEqual(['Start the web page on both hosts', 'Start pairbeat-serve.service']);
+  expect(titles.slice(-3)).toEqual([
+    'Compare the paths of "pairbeat add files"',
+    'Start the web page on both hosts',
+    'Start pairbeat-serve.service',
+  ]);
   const withoutPage = { ...checked.plan, images: images.map((image) => ({ ...image, enabled: [] })) };
   expect(task.steps(withoutPage as never, {} as never).map(({ title }) => title)).toEqual(titles.slice(0, -2));
 });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { addFiles } from '../../../../../src/admin/procedures/files/add.ts';
 import { keepFiles, syncFiles } from '../../../../../src/admin/procedures/files/choose.ts';
-import { dissolveStep, restoreStep } from '../../../../../src/admin/procedures/files/lifecycle.ts';
+import { dissolveStep, firstAgreementStep, restoreStep } from '../../../../../src/admin/procedures/files/lifecycle.ts';
 import { describeFiles } from '../../../../../src/admin/procedures/files/overview.ts';
 import { filesOn } from '../../../../../src/admin/procedures/files/parcels.ts';
 import { removeFiles } from '../../../../../src/admin/procedures/files/remove.ts';
@@ -629,6 +629,15 @@ describe('the steps for other tasks', () => {
     shell('node2', 'rm -r site ../state/files; mkdir site; echo default >site/default');
     await restoreStep(hosts.runs.parts(), 'node2').perform(notes);
     expectBoth(first);
+  });
+
+  it('let restored hosts copy an edit that precedes their first comparison in the background', async () => {
+    await hosts.add();
+    for (const node of ['node1', 'node2'] as const) shell(node, 'rm -r ../state/files');
+    await firstAgreementStep(hosts.runs.parts()).perform(notes);
+    hosts.write('node2', { 'site/early': 'edit' });
+    expect(await hosts.sync()).toEqual([]);
+    expect(hosts.read('node1')).toMatchObject({ 'site/early': 'edit' });
   });
 
   it('end the copying when the pair is dissolved, and undo that', async () => {
