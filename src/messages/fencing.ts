@@ -148,7 +148,8 @@ export const fencingMessages: MessageTable = {
   'fence-device-failing': {
     what: 'The fence device {device} does not work[: {detail}].',
     meaning: 'If {peer} failed now, its resources could not be started here.',
-    advice: 'Check its address, password and cable, then run "pairbeat fence-status".',
+    advice:
+      'Check its address, password and cable, then run "pairbeat fence-status". If "pairbeat add fencing" has added the device, repeat that command to change its password.',
   },
   'fence-device-works': { what: 'The fence device {device} works again.' },
   'start-refused-peer-not-fenced': {

@@ -6,7 +6,7 @@
 import type { MessageTable } from './template.ts';
 
 const checkDeviceAdvice =
-  'Check the device\'s address, password and cable, then run "pairbeat fence-status" on {node}.';
+  'Check the device\'s address, password and cable, then run "pairbeat fence-status" on {node}. If "pairbeat add fencing" has added the device, repeat that command to change its password.';
 
 const withoutFencing =
   'Each node takes over after the deadtime without fencing, so a network failure can make resources run on both nodes.';
