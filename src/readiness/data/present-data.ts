@@ -89,17 +89,16 @@ function awaitedIn(folder: string, isLocal: IsLocal): WrittenFile[] {
 
 export function presentData(properties: UnitProperties, isLocal: IsLocal): WrittenFile[] {
   const name = propertyOf(properties, 'Id').replace(/(@.*)?\.\w+$/, '');
-  const named = name === '' ? [] : [`/var/lib/${name}`, `/var/spool/${name}`];
+  if (name === '') return [];
   // A package keeps files of root there too.
-  const conventional = named.flatMap((top) => dataIn(top, isLocal, Boolean));
+  const conventional = [`/var/lib/${name}`, `/var/spool/${name}`].flatMap((top) => dataIn(top, isLocal, Boolean));
   const declared = stateFoldersOf(properties).flatMap((top) => dataIn(top, isLocal, () => true));
   const pids = processesOf(properties);
   const isChroot = (): boolean =>
     pids.some((pid) => orElse('', () => readlinkSync(`/proc/${pid}/root`)) === `/var/lib/${name}`);
-  const awaited =
-    name === '' || properties.get('StateDirectory')?.join()
-      ? []
-      : awaitedIn(`/var/lib/${name}`, isLocal).filter(() => !isChroot());
+  const awaited = properties.get('StateDirectory')?.join()
+    ? []
+    : awaitedIn(`/var/lib/${name}`, isLocal).filter(() => !isChroot());
   const open = pids.flatMap((pid) => [...filesOpenForWriting(pid, isLocal), ...mappedFiles(pid, isLocal)]);
   return [...declared, ...conventional, ...awaited, ...[...new Set(open)].map(withFolder)];
 }
