@@ -89,10 +89,10 @@ await enterHosts(import.meta.url, { packageFile, packages }, async (site: Site):
     await performTasks(site);
     await site.both((host) => host.must(['systemctl', 'enable', 'pg_dump@17-main.timer']));
   }
-  const hasBackup = isAtLeast(release, '1.3.0');
-  if (hasBackup) await acceptDataAndRehearsal(site);
+  const isAtLeast130 = isAtLeast(release, '1.3.0');
+  if (isAtLeast130) await acceptDataAndRehearsal(site);
   await site.hosts[0].must(addPostgresql);
-  if (hasBackup) await site.hosts[0].must(['pairbeat', 'backup', '/mnt/shared/records/pairbeat.backup']);
+  if (isAtLeast130) await site.hosts[0].must(['pairbeat', 'backup', '/mnt/shared/records/pairbeat.backup']);
   const database = new Database(site, undefined);
   await rewind(database);
   await testWatchdog(database);

@@ -30,7 +30,7 @@ const files = {
   '/srv/image/www/index.html': 'wiki\n',
   '/srv/image/serve': 'trap "exit 0" TERM\n/busybox httpd -f -p 80 -h /www &\nwait\n',
   '/srv/image/write':
-    'trap "exit 0" TERM\nwhile :; do /busybox cat /host >>/shared/writers; /busybox sleep 0.1; done\n',
+    'trap "exit 0" TERM\necho "started $(/busybox date +%s)"\nwhile :; do /busybox cat /host >>/shared/writers; /busybox sleep 0.1; done\n',
   '/srv/wiki/.env': 'PORT=8080\n',
   '/srv/wiki/compose.override.yaml': `services:\n  web:\n    ports: ["\${PORT}:80"]\n`,
   [file]: `x-image: &image {image: "wiki:1", pull_policy: never}
@@ -98,9 +98,14 @@ function storyOn(site: Site): Story {
       await pairbeat(node1, 'move', 'service', 'node2');
       await servesAlone(node2, ['node1', 'node2']);
     },
-    'a killed container is started again': async () => {
+    'a killed container is started again, and the advised command still shows its output': async () => {
+      const output = await docker(node2, 'logs', '--tail=1', 'wiki-writer-1');
+      assert.match(output, /^started \d+/);
       await docker(node2, 'kill', 'wiki-writer-1');
       await until('the writer runs', async () => (await runningOn(node2)).includes('wiki-writer-1'));
+      const log = await node2.must(['journalctl', '--unit=compose-wiki']);
+      const advised = /"(docker compose .*)" shows the output/.exec(log)?.[1] ?? assert.fail(log);
+      assert.ok((await node2.must(advised.split(' '))).includes(output), 'The output of the failed run is gone.');
       await pairbeat(node2, 'cleanup');
       await servesAlone(node2, ['node1', 'node2']);
     },
