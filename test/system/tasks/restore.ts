@@ -114,7 +114,7 @@ function story(site: Site, node1: Host, node2: Host): Story {
           assert.match((await pressCtrlC(node1, [...restore, '--yes'], 2)).stderr, /changes so far stay/);
         },
         async inspect() {
-          // The edit precedes the first comparison in the background.
+          // On a fast machine, the edit precedes the first comparison in the background.
           passiveHost(site).write('/etc/nginx/conf.d/early.conf', 'server { listen 8082; return 200 "early"; }\n');
           await isServed(`http://${serviceAddress}:8081/`);
           assert.doesNotMatch(mails.join(), /without a result/);
