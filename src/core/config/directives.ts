@@ -25,7 +25,8 @@ export type Shape =
   | { readonly kind: 'choice'; readonly choices: readonly string[]; readonly ignoreCase: boolean }
   /** `legacy`, or any spelling of a boolean. */
   | { readonly kind: 'failback' }
-  | { readonly kind: 'word' }
+  /** With `isJoined`, the words of a line are one value, with commas between them. */
+  | { readonly kind: 'word'; readonly isJoined?: true }
   /** Items separated by spaces or commas. Every line adds to the list. */
   | { readonly kind: 'list' }
   /** Arguments that belong together, and that a dedicated parser reads (`parse/line-directive.ts`). */

@@ -40,7 +40,12 @@ async function servesOnce({ site }: Pair, unit: string, url: string): Promise<vo
 
 export const nginx: Feature = {
   add: ({ site }) => initPair(site),
-  works: (pair) => servesOnce(pair, 'nginx', `http://${serviceAddress}/`),
+  async works(pair) {
+    await servesOnce(pair, 'nginx', `http://${serviceAddress}/`);
+    // The commands have written every line of the configuration.
+    for (const host of pair.site.hosts)
+      assert.deepEqual(host.read('/var/log/ha-log').match(/\S+:\d+:\d+: warning: .*/g), null);
+  },
   isRemoved: ({ site }) => checkDissolved(site),
 };
 

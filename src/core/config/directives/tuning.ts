@@ -110,10 +110,10 @@ export const tuningDirectives = [
   {
     ...common,
     name: 'replaced_uuids',
-    shape: { kind: 'word' },
+    shape: { kind: 'word', isJoined: true },
     usage: 'uuid[,uuid...]',
     summary:
-      'The UUIDs of former hosts, which `pairbeat replace` adds. This node never accepts such a host as its peer, and answers its keepalives so that it starts no resource.',
+      'The UUIDs of former hosts, which `pairbeat replace` and `pairbeat restore` add. This node never accepts such a host as its peer, and answers its keepalives so that it starts no resource.',
   },
   {
     ...common,

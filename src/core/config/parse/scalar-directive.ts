@@ -17,8 +17,10 @@ import { reportMissingCaFile } from './alert-line.ts';
 import { reportDirectiveStatus } from './directive-status.ts';
 import type { ParserContext, Scalar } from './parsed-directives.ts';
 
-export function parseScalar(context: ParserContext, directive: Directive, name: Word, values: readonly Word[]): void {
+export function parseScalar(context: ParserContext, directive: Directive, name: Word, words: readonly Word[]): void {
   const { reporter, result } = context;
+  const isJoined = directive.shape.kind === 'word' && directive.shape.isJoined;
+  const values = isJoined ? [{ ...words[0]!, text: words.map(({ text }) => text).join(',') }] : words;
   let valid = true;
   for (const word of values) {
     const first = result.firstPlaces.get(directiveKey(directive));

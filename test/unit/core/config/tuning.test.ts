@@ -52,3 +52,9 @@ describe('tuningFor', () => {
     expect(tuningFor('agentHost', { conflictCheck: false })).toStrictEqual({ conflictCheck: false });
   });
 });
+
+it.each(['aa,BB,cc', 'aa, bb cc'])('reads every former host of "replaced_uuids %s", without a finding', (list) => {
+  const { configuration, findings } = parse({ pairbeatConf: `replaced_uuids ${list}\n` });
+  expect(configuration?.tuning.replacedUuids).toBe('aa,bb,cc');
+  expect(findings).toEqual(parse({ pairbeatConf: '' }).findings);
+});
