@@ -50,6 +50,11 @@ export const backupMessages = {
     what: 'ha.cf has a link to {address}, but its host no longer has that address.',
     advice: 'Give both hosts their former addresses, and repeat the command.',
   },
+  'restore-not-compared': {
+    what: 'The copied paths were not compared. {reason}',
+    meaning: 'Until they are, an edit does not reach the other host.',
+    advice: 'Run "pairbeat files sync" before you edit one of them.',
+  },
   'restore-address-in-use': {
     what: 'The service address {address} is in use, by {owner}.',
     meaning: 'An old host may still run the services.',

@@ -5,6 +5,7 @@ import { clashesOf, merge } from '../../../core/kept-files/merge.ts';
 import { orElse } from '../../../io/health/kernel-files.ts';
 import { parseSettings, pathsOf, readSets } from '../../../io/kept-files/records.ts';
 import { shownName } from '../../../io/kept-files/walk.ts';
+import { describe } from '../../../messages/catalogue.ts';
 import { attemptOn } from '../runner/node-steps.ts';
 import type { TaskContext, TaskStep } from '../runner/task.ts';
 import { filesOn } from './parcels.ts';
@@ -43,8 +44,10 @@ export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep
 export const firstAgreementStep = ({ pair, warn }: TaskContext): TaskStep => ({
   title: 'Compare the paths of "pairbeat add files"',
   async perform() {
-    const problems = await syncNow(pair, [], []);
-    (problems.ok ? problems.value : [problems.problem]).forEach(warn);
+    const problems = await attemptOn(pair.nodes[0], () => syncNow(pair, [], []));
+    // The plan has named each path that differs, and only the backup tells which host is right.
+    const cause = problems.ok ? problems.value.find(({ code }) => code !== 'kept-files-doubt') : problems.problem;
+    if (cause !== undefined) warn({ code: 'restore-not-compared', fields: { reason: describe(cause).what } });
     return success(undefined);
   },
 });

@@ -640,6 +640,20 @@ describe('the steps for other tasks', () => {
     expect(hosts.read('node1')).toMatchObject({ 'site/early': 'edit' });
   });
 
+  it('advise no direction for restored hosts that differ, and warn if the hosts cannot be compared', async () => {
+    await hosts.add();
+    for (const node of ['node1', 'node2'] as const) shell(node, 'rm -r ../state/files');
+    hosts.write('node2', { 'site/default': 'stale' });
+    const step = firstAgreementStep(hosts.runs.parts());
+    expect(await step.perform(notes)).toMatchObject({ ok: true });
+    expect(hosts.runs.warnings).toEqual([]);
+    hosts.answersLeft = 0;
+    expect(await step.perform(notes)).toMatchObject({ ok: true });
+    expect(hosts.runs.warnings).toMatchObject([
+      { code: 'restore-not-compared', fields: { reason: expect.stringContaining('node2') } },
+    ]);
+  });
+
   it('end the copying when the pair is dissolved, and undo that', async () => {
     await hosts.add();
     const step = dissolveStep(hosts.runs.parts());
