@@ -42,13 +42,27 @@ function matcherOf(files: readonly Entry[]): (file: Entry) => boolean {
   return (file) => identitiesOf(file).some((identity) => identities.has(identity));
 }
 
+/** The kernel reports the target of a link, so a copy in place of the link is the same content under another name. */
+function renamedAmong(ofControl: readonly Entry[], ofPassive: readonly Entry[]): Set<string> {
+  const within = (files: readonly Entry[], others: readonly Entry[]): string[] => {
+    const contents = new Set(others.flatMap(([, { digests }]) => digests));
+    return files.flatMap(([path, { digests }]) => (digests.some((digest) => contents.has(digest)) ? path : []));
+  };
+  return new Set([...within(ofControl, ofPassive), ...within(ofPassive, ofControl)]);
+}
+
 /** `hasServed`: the passive host's services have all started and answered. */
 export function differingFiles(control: Files, passive: Files, hasServed: boolean): FileDifference[] {
   const opened = Object.entries(passive).filter(([, { openedBy }]) => openedBy !== undefined);
   const [isInControl, isInPassive] = [matcherOf(Object.entries(control)), matcherOf(opened)];
   const unmatched = opened.filter((file) => file[1].digests.length > 0 && !isInControl(file));
-  const lacking = Object.entries(control).flatMap(([path, facts]): FileDifference[] => {
-    if (facts.openedBy === undefined || isInPassive([path, facts])) return [];
+  const unloaded = Object.entries(control).filter((file) => file[1].openedBy !== undefined && !isInPassive(file));
+  const renamed = renamedAmong(
+    unloaded.filter(([path]) => passive[path]?.openedBy === undefined),
+    unmatched.filter(([path]) => !(path in control)),
+  );
+  const lacking = unloaded.flatMap(([path, facts]): FileDifference[] => {
+    if (facts.openedBy === undefined || renamed.has(path)) return [];
     const substitute = unmatched.find(([other]) => !(other in control) && basename(other) === basename(path))?.[1];
     const found = substitute ?? passive[path];
     // A service that has stopped early, or loads lazily, has merely not opened the file.
@@ -60,7 +74,7 @@ export function differingFiles(control: Files, passive: Files, hasServed: boolea
   });
   // A host without warm caches reads more files, so only further configuration counts.
   const added = unmatched
-    .filter(([path]) => path.startsWith('/etc/') && !(path in control))
+    .filter(([path]) => path.startsWith('/etc/') && !(path in control) && !renamed.has(path))
     .map(
       ([path, { openedBy = '', digests }]): FileDifference => ({
         resource: openedBy,

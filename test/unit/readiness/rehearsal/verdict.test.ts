@@ -162,6 +162,15 @@ describe('the comparison of the opened files', () => {
     expect(kinds({ '/srv/42/app.py': 'new' }, { '/srv/41/app.py': 'old' }, unused)).toEqual(['changed /srv/42/app.py']);
   });
 
+  it('accepts a copy in place of a link, but neither a further copy nor two swapped files', () => {
+    const [target, link] = ['/etc/tls/archive/cert1.pem', '/etc/tls/live/cert.pem'];
+    expect(kinds({ [target]: 'a' }, { [link]: 'a' }, { [target]: { digests: ['a'] } })).toEqual([]);
+    expect(kinds({ [link]: 'a' }, { [target]: 'a' })).toEqual([]);
+    expect(kinds({ [target]: 'a' }, { [link]: 'old' })).toEqual([`missing ${target}`, `added ${link}`]);
+    expect(kinds({ [target]: 'a' }, { [target]: 'a', [link]: 'a' })).toEqual([`added ${link}`]);
+    expect(kinds({ '/etc/x': 'a', '/etc/y': 'b' }, { '/etc/x': 'b', '/etc/y': 'a' })).toHaveLength(2);
+  });
+
   it('accepts an equal release in another folder, a patched library, and a file that is only not opened yet', () => {
     expect(kinds({ '/srv/42/app.py': 'a' }, { '/srv/43/app.py': 'a' })).toEqual([]);
     expect(kinds({ '/usr/lib/libz.so.1.3': '' }, { '/usr/lib/libz.so.1.3.1': '' })).toEqual([]);
