@@ -130,6 +130,7 @@ it.each<[LeaseFlag[], string, Change[]]>([
   [['cedes'], 'it offers its vote', [ceded, { state: { cession: { isOffered: true, sinceUs: 0 } } }]],
   [['holdsCession'], "it holds the peer's", [holdsCession]],
   [['noWitness'], 'the witness is unreachable', [unreachable]],
+  [['noWait'], 'it would not wait for its fence devices', [{ facts: { skipsDeviceWait: true } }]],
   [['unmanaged'], 'it runs unmanaged resources', [{ facts: { servesUnmanaged: true } }]],
   [['noWatchdog'], 'lifetimes hide a missing watchdog', [lifetimes, weakened]],
   [[], 'lifetimes hide nothing', [lifetimes]],

@@ -1,6 +1,11 @@
 /** Asks whether the end of a lease waits for the fence devices in one situation. */
 import { expect, it } from 'vitest';
-import { awaitsDevices, deviceWaitMs, readPhysical } from '../../../../../src/core/node/fencing/device-wait.ts';
+import {
+  awaitsDevices,
+  deviceWaitMs,
+  readPhysical,
+  skipsDeviceWait,
+} from '../../../../../src/core/node/fencing/device-wait.ts';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import {
   after,
@@ -82,6 +87,15 @@ it('still begins to fence a physical peer whose lease has ended', () => {
   const state = nodeWith(trusting, heardAgo(0));
   readPhysical(state, messageOf('status', { pbcaps: 'physical' }));
   expect(awaitsDevices(state)).toBe(true);
+});
+
+it("counts a physical peer's silence until the request, or until now if none has begun", () => {
+  const skips = (...changes: Change[]): boolean => {
+    const state = nodeWith(requested, trusting, heardAgo(0), later(60_000_000), ...changes);
+    readPhysical(state, messageOf('status', { pbcaps: 'physical' }));
+    return skipsDeviceWait(state);
+  };
+  expect([skips(attempting()), skips()]).toEqual([true, false]);
 });
 
 it('leaves the state alone with the settings of an earlier release, whose journal must replay', () => {

@@ -281,6 +281,17 @@ it('warns that the wait for the devices is over only if there was one and an att
   expect(log(attempting())).toEqual(['warning fence-wait-over', 'notice peer-lease-ended']);
   expect(log(waiting(1))).toEqual(['notice peer-lease-ended']);
   expect(log(attempting(), { settings: { fenceWaitMs: 0 } })).toEqual(['notice peer-lease-ended']);
+  const physical: Change = {
+    settings: { trustsPhysicalPeer: true },
+    peer: { uuid: 'peer', generation: 1, physicalIncarnation: 'peer 1', lastHeardUs: nowUs - 45_000_000 },
+  };
+  expect(log(attempting(), physical)).toEqual(['notice peer-lease-ended']);
+});
+
+it("stores no choice of the first device if that begins anyway, so that an earlier release's journal replays", () => {
+  const { fencing } = settled(silent, acting, waiting(0, nowUs));
+  expect(fencePhaseOf(fencing)).toBe('attempting');
+  expect(fencing).not.toHaveProperty('firstDevice');
 });
 
 it.each(['joining', 'member'] as const)(
