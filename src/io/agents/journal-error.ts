@@ -21,6 +21,10 @@ const errorPatterns = [
   /fail|cannot|can't|could not|unable|denied|invalid|unknown|missing|no such|not found|\bbad\b/i,
 ];
 
+/** A server may log its options, such as `--enable-warn-error`. */
+const option = /(?<![^\s'"=])--?[a-z]\S*/gi;
+const errorPriority = 3;
+
 /** Returns the first error among the lines of a log file, which is usually the cause, and the last, which is surely new. */
 export function errorInLog(lines: readonly string[]): string {
   const errors = lines.filter((line) => errorPatterns[0]!.test(line)).map((line) => line.slice(0, 200));
@@ -45,15 +49,19 @@ export function errorInJournal(output: string): string {
   // Python names the error only after the frames of its stack.
   const hasFrames = messages.some((line) => line.startsWith('Traceback (most recent'));
   const lines = messages
-    .filter((line) => !hasFrames || !/^(\s|Traceback \(most recent)/.test(line))
-    .map((line) => stripVTControlCharacters(line).replace(/\s+/g, ' ').trim())
-    .filter((line) => line !== '')
+    .map((message, at) => ({ message, isError: Number(chosen[at]!.PRIORITY) <= errorPriority }))
+    .filter(({ message }) => !hasFrames || !/^(\s|Traceback \(most recent)/.test(message))
+    .map(({ message, isError }) => ({ line: stripVTControlCharacters(message).replace(/\s+/g, ' ').trim(), isError }))
+    .filter(({ line }) => line !== '')
     .reverse();
-  // The first error is usually the cause, and the next lines often complete it.
-  const firstErrors =
-    own.length > 0 ? errorPatterns.map((pattern) => lines.findIndex((line) => pattern.test(line))) : [];
+  // The first error is usually the cause, and the next lines often complete it. Standard output has no priorities.
+  const firstErrors = [
+    lines.findIndex(({ isError }) => isError),
+    ...errorPatterns.map((pattern) => lines.findIndex(({ line }) => pattern.test(line.replace(option, '')))),
+  ];
   return lines
-    .slice(firstErrors.find((at) => at >= 0) ?? -3)
+    .slice(firstErrors.find((at) => own.length > 0 && at >= 0) ?? -3)
     .slice(0, 3)
+    .map(({ line }) => line)
     .join(' | ');
 }

@@ -10,6 +10,20 @@ it.each([
     [own('[warn] could not hash'), own('[emerg] listn'), systemd('Failed')],
     '[emerg] listn',
   ],
+  [
+    'the first line that the service has logged as an error',
+    [
+      { ...own('error reports are on'), PRIORITY: '5' },
+      { ...own("open '/var/log/audit' failed"), PRIORITY: '3' },
+      { ...own('exiting (due to fatal error)'), PRIORITY: '2' },
+    ],
+    "open '/var/log/audit' failed | exiting (due to fatal error)",
+  ],
+  [
+    'no list of options',
+    [own("built with '--enable-warn-error' 'CFLAGS=-Werror=format -Wno-error'"), own('cannot bind')],
+    'cannot bind',
+  ],
   ['the last invocation', [own('error: old', 'a'), own('no port given')], 'no port given'],
   ['the line after the error', [own('Syntax error on line 3:'), own('Listn')], 'Syntax error on line 3: | Listn'],
   ['the end of a traceback', [own('Traceback'), own(' raise KeyError(key)'), own('KeyError: PORT')], 'KeyError: PORT'],
