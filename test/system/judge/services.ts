@@ -29,7 +29,8 @@ export const services: Readonly<Record<ServiceName, Service>> = {
   nginx: unit('nginx', 0, web),
   haproxy: unit('haproxy', 1, web),
   dns: unit('named', 0, 'lookup www.shop.test'),
-  shop: unit('shop', 1, 'get http://shop.test:8080/'),
+  // The shop writes an order for each request, which its client does not need after a failover.
+  shop: { ...unit('shop', 1, 'get http://shop.test:8080/'), add: 'pairbeat readiness accept --always /var/lib/shop' },
   postgresql: {
     first: 0,
     initOptions: '--address 192.168.122.121',
