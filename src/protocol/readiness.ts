@@ -37,12 +37,13 @@ export const findingCodes = {
   disk: 'disk',
   compose: 'compose',
   failingCheck: 'check',
+  rehearsal: 'rehearsal',
   acceptedGaps: 'accepted-gaps',
 } as const;
 
 /** The findings with these codes quote a failure. The text of every other one has its own remedy. */
 export const lacksRemedy = (code = ''): boolean =>
-  ['agents', 'servers', 'ready.d', 'rehearsal', findingCodes.compose, 'host-sick'].includes(code);
+  ['agents', 'servers', 'ready.d', findingCodes.rehearsal, findingCodes.compose, 'host-sick'].includes(code);
 
 export const quoting = (finding: ReadinessFinding, output: string): ReadinessFinding => ({
   ...finding,

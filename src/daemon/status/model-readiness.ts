@@ -58,9 +58,12 @@ const isSameDisk = (ofAgent: VerdictFinding, { node, subject }: VerdictFinding):
 const hides = (cause: ReadinessFinding, { level }: ReadinessFinding): boolean =>
   level === 'blocker' ? cause.level === 'blocker' : isCertain(cause);
 
-/** The last word of an item's name is its file or setting. */
-const explains = (cause: VerdictFinding, { differences = [] }: VerdictFinding): boolean =>
-  isCertain(cause) ||
+/**
+ * A failed rehearsal shows only an effect, of which a difference that another check has found may be the cause. The last
+ * word of an item's name is its file or setting.
+ */
+const explains = (cause: VerdictFinding, { code, differences = [] }: VerdictFinding): boolean =>
+  (isCertain(cause) && (cause.code !== findingCodes.rehearsal || code === cause.code)) ||
   differences.some((name) => cause.text.includes(name.split(' ').at(-1)!)) ||
   (cause.folder !== undefined && differences.every((name) => name.split(' ').at(-1)!.startsWith(`${cause.folder}/`)));
 

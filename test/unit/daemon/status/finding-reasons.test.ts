@@ -32,3 +32,19 @@ it.each([
 ])('names the node of "%s" once', (text, nodes, what) => {
   expect(shown({ code: 'files', text }, nodes).what).toBe(what);
 });
+
+it.each([
+  ['a failed rehearsal', 'rehearsal', 'The connection is refused', 'comparison', 2],
+  ['a failed rehearsal that names the file', 'rehearsal', 'It cannot read /etc/default/dns', 'comparison', 1],
+  ['a failed rehearsal that has opened other files', 'rehearsal', 'It does not start', 'rehearsal', 1],
+  ['a failed test of the configuration', 'servers', 'The test fails', 'comparison', 1],
+])('shows a difference beside %s only if that leaves the cause open', (_, code, text, differsBy, count) => {
+  const findings: ReadinessFinding[] = [
+    { resource: 'dns', level: 'blocker', code, text },
+    { resource: 'dns', level: 'warning', code: differsBy, text: 'It differs', differences: ['/etc/default/dns'] },
+  ];
+  const resources = [{ id: 'dns', shouldRun: true }] as never;
+  expect(verdictFindings(resources, [{ node: 'node2', checked: [], findings }])).toEqual(
+    findings.slice(0, count).map((finding) => ({ ...finding, node: 'node2' })),
+  );
+});
