@@ -8,7 +8,7 @@ import { partsOf, type RemovalPart, type RemovedData, removalOf } from '../featu
 import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth, peerOf } from '../runner/running-pair.ts';
 import type { Notes, Summary, TaskContext, TaskStep } from '../runner/task.ts';
-import { checkOnline, cibShows, waitFor } from '../runner/wait.ts';
+import { checkOnline, cibShows, isNodeLoss, waitFor } from '../runner/wait.ts';
 import { releaseSteps } from './compose-steps.ts';
 import { awaitDeleted, withoutResources } from './delete.ts';
 import {
@@ -31,6 +31,8 @@ import { replaceRequests } from './unit-request.ts';
 type Service = RemovedUnit | RemovedData;
 
 const timeoutMs = 300_000;
+/** It is stored before the attribute is deleted, so that a power cut between the two leaves no outdated record. */
+const releasedNote = 'released';
 
 const hostOf = (notes: Notes, service: Service): string =>
   notes.get(`host ${(service.kind === 'unit' && service.volumes?.[0]) || service.id}`) ?? service.node;
@@ -173,8 +175,7 @@ async function despiteReboots(context: TaskContext, act: () => Promise<Result<un
   const outcome = await waitFor(context, hostWaitMs, async (): Promise<Result<Result<unknown>>> => {
     const result = await act();
     if (result.ok) return success(result);
-    const isAway = result.problem.code === 'procedure-node-unavailable' || !(await checkOnline(context.pair)).ok;
-    return isAway ? result : success(result);
+    return (await isNodeLoss(context.pair, result.problem)) ? result : success(result);
   });
   return outcome.ok ? outcome.value : outcome;
 }
@@ -203,7 +204,8 @@ function servicesOn(notes: Notes, removal: Removal, node: string): HostServices 
 
 function markedStep(context: TaskContext, ids: readonly string[]): Pick<TaskStep, 'isOutdated' | 'abandon'> {
   return {
-    async isOutdated() {
+    async isOutdated(notes) {
+      if (notes[releasedNote] !== undefined) return false;
       await awaitJoin(context);
       return cibShows(context, (cib) => isDeleted(cib, ids) && !isMarked(cib, context.pair.nodes[0], ids));
     },
@@ -260,6 +262,19 @@ async function handOver(context: TaskContext, notes: Notes, removal: Removal): P
   return noteUndecided(notes, result);
 }
 
+function release(context: TaskContext, notes: Notes, removal: Removal): Promise<Result<unknown>> {
+  const units = unitsIn(removal);
+  const unitNames = units.map(({ unit }) => unit);
+  const releaseData = async (one: RemovedData): Promise<Result<unknown>> =>
+    removalOf(one).release?.(context.pair, one, hostOf(notes, one)) ?? success(undefined);
+  return inOrder(
+    () => awaitDeleted(context, idsIn(removal), unitNames),
+    () => each(units, (unit) => releaseUnit(context, notes, unit)),
+    () => each(primariesOf(removal), releaseData),
+    async () => success(notes.set(releasedNote, 'true')),
+  );
+}
+
 export function removalSteps(removal: Removal, context: TaskContext): TaskStep[] {
   const { pair } = context;
   const { resources } = removal;
@@ -294,13 +309,7 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
       title: 'Wait until both nodes have stopped what was removed',
       perform: (notes) =>
         inOrder(
-          () => awaitDeleted(context, idsIn(removal), unitNames),
-          () => each(units, (unit) => releaseUnit(context, notes, unit)),
-          () =>
-            each(
-              primaries,
-              async (one) => removalOf(one).release?.(pair, one, hostOf(notes, one)) ?? success(undefined),
-            ),
+          async () => (notes.get(releasedNote) === undefined ? release(context, notes, removal) : success(undefined)),
           () => setMark(context, undefined),
         ),
     },

@@ -4,7 +4,7 @@ import { attemptOn } from './node-steps.ts';
 import type { Run, RunProblem, Step } from './run-procedure.ts';
 import type { Notes, RecordedTask, Summary, TaskContext, TaskStep } from './task.ts';
 import type { TaskRecord, TaskRecords } from './task-record.ts';
-import { checkOnline, waitFor } from './wait.ts';
+import { checkOnline, isNodeLoss, waitFor } from './wait.ts';
 
 /** A server can need this long to boot. */
 const peerWaitMs = 600_000;
@@ -104,7 +104,7 @@ export class TaskRun implements Run<Summary> {
       if (!online.ok) return online;
       const result = await this.#attempt(action);
       if (result.ok || 'rollback' in result.problem || interrupted.aborted || attempt === attemptsMax) return result;
-      if (result.problem.code !== 'procedure-node-unavailable' && (await checkOnline(pair)).ok) return result;
+      if (!(await isNodeLoss(pair, result.problem))) return result;
       await pair.pause(1000);
     }
   }

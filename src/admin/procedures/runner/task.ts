@@ -37,7 +37,7 @@ export interface TaskStep {
    */
   holdsService?(): Promise<Held>;
   /** Returns whether the pair shows that the run has ended. Even a recent record is then not continued at boot. */
-  isOutdated?(): Promise<Held>;
+  isOutdated?(notes: Readonly<Record<string, string>>): Promise<Held>;
   /** Runs before the record is forgotten. A failure does not prevent that. */
   abandon?(): Promise<unknown>;
 }

@@ -1,5 +1,5 @@
 /** Waits for a state of the pair. */
-import { failure, type Result, success } from '../../../core/base/result.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import type { RunningPair } from './running-pair.ts';
 import type { Held, TaskContext } from './task.ts';
@@ -29,6 +29,10 @@ export const awaitCib = ({ pair }: Pick<TaskContext, 'pair'>): Promise<Result<Ci
 /** For `holdsService`. */
 export const cibShows = (context: TaskContext, test: (cib: Cib) => boolean): Promise<Held> =>
   awaitCib(context).then((cib) => (cib.ok ? test(cib.value) : 'unknown'));
+
+/** Returns whether a step has failed because a node was away. After a short loss, that node is online again already. */
+export const isNodeLoss = async (pair: RunningPair, { code }: Problem): Promise<boolean> =>
+  code === 'procedure-node-unavailable' || code === 'configuration-outcome-unknown' || !(await checkOnline(pair)).ok;
 
 export async function checkOnline(pair: RunningPair): Promise<Result<void>> {
   const status = await pair.status();

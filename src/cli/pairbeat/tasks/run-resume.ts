@@ -87,7 +87,7 @@ async function attempt(call: TaskCall<ResumeFlags>, hasDied = false): Promise<At
         record.value.nodes[0] === node &&
         (!flags.atBoot || shortName(hostname()) === shortName(record.value.host ?? node));
       if (task === undefined || !isOwn) return failure('procedure-record-unusable');
-      const isOutdated = flags.atBoot && !hasDied && (await step?.isOutdated?.());
+      const isOutdated = flags.atBoot && !hasDied && (await step?.isOutdated?.(record.value.notes));
       if (isOutdated === true) return failure('procedure-outdated', { node, task: task.name });
       const { mtimeMs } = statSync(join(directories.stateDir, taskRecordName));
       const ageMs = Math.max(...[mtimeMs, record.value.writtenMs ?? mtimeMs].map((ms) => Math.abs(Date.now() - ms)));

@@ -53,9 +53,36 @@ describe('remove NAME', () => {
     const pair = await FakePair.with(shop);
     await pair.runs.cutPower(removeResource, { name: 'shop' }, Math.min(begun, 2));
     const step = currentStep(removeResource, { ...pair.runs.record!, begun }, pair.runs.parts())!;
-    expect(await step.isOutdated!()).toBe(false);
+    expect(await step.isOutdated!({})).toBe(false);
     await remove(pair, 'shop');
-    expect(await step.isOutdated!()).toBe(true);
+    expect(await step.isOutdated!({})).toBe(true);
+  });
+
+  it('continues at boot after a power cut that directly follows the deletion of its attribute', async () => {
+    const pair = await FakePair.with(shop);
+    await pair.runs.cutPower(removeResource, { name: 'shop' }, 3);
+    const record = pair.runs.record!;
+    expect(await pair.show()).not.toContain('pairbeat-removing');
+    expect(await currentStep(removeResource, record, pair.runs.parts())!.isOutdated!(record.notes)).toBe(false);
+    // The record may still come from a backup, so it must not start or stop the unit again.
+    const parts = pair.runs.parts();
+    const on = vi.fn(parts.pair.on);
+    const step = currentStep(removeResource, record, { ...parts, pair: { ...parts.pair, on } })!;
+    expect(await step.perform({ get: (name) => record.notes[name], set() {} })).toMatchObject({ ok: true });
+    expect(on).not.toHaveBeenCalled();
+  });
+
+  it.each([1, 2, 3, 4])('repeats its commit %i if the peer has returned before the outcome was known', async (lost) => {
+    const pair = await FakePair.with(shop);
+    const { pair: running } = pair.runs.parts();
+    let commits = 0;
+    const changeCib: typeof running.changeCib = async (...words) =>
+      ++commits === lost ? failure('configuration-outcome-unknown') : running.changeCib(...words);
+    expect(await pair.runs.run(removeResource, { name: 'shop' }, { pair: { ...running, changeCib } })).toMatchObject(
+      done,
+    );
+    expect(commits).toBeGreaterThan(lost);
+    expect(pair.statesOf('shop')).toEqual(['active enabled', 'inactive disabled']);
   });
 
   it('does not continue unattended from the record of a removal that was abandoned', async () => {
