@@ -34,7 +34,7 @@ it.each<[object, string, Change]>([
   [{ index: 0 }, 'only the BMC has answered', answered({ ipmi: 'ok' })],
   [{ index: 1 }, 'the BMC has failed, and the strip has answered', answered({ ipmi: 'failing', pdu: 'ok' })],
   [{ index: 0 }, 'no device may skip another', twoDevices],
-  [{ index: 0 }, 'the devices were not asked', { fencing: { lateQuery: undefined } }],
+  [{ index: 0 }, 'the peer was heard after the query', { peer: { lastHeardUs: 1 } }],
 ])('chooses %j if %s', (choice, _why, change) => {
   expect(firstDeviceOf(nodeWith(bmcAndStrip, change))).toEqual(choice);
 });
