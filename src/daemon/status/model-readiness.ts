@@ -54,16 +54,17 @@ export function verdictFindings(
 const isSameDisk = (ofAgent: VerdictFinding, { node, subject }: VerdictFinding): boolean =>
   ofAgent.node === node && ofAgent.text.replace(/^[^/]*/, '').startsWith(`${subject} `);
 
-/** A blocker also counts beside an outage, because it forbids the restart. */
-const hides = (cause: ReadinessFinding, { level }: ReadinessFinding): boolean =>
-  level === 'blocker' ? cause.level === 'blocker' : isCertain(cause);
+/** A failed rehearsal shows only an effect, whose cause another check may have found. */
+const isCauseOf = (cause: ReadinessFinding, code: string | undefined): boolean =>
+  isCertain(cause) && (cause.code !== findingCodes.rehearsal || code === cause.code);
 
-/**
- * A failed rehearsal shows only an effect, of which a difference that another check has found may be the cause. The last
- * word of an item's name is its file or setting.
- */
+/** A blocker also counts beside an outage, because it forbids the restart. */
+const hides = (cause: ReadinessFinding, finding: ReadinessFinding): boolean =>
+  finding.level === 'blocker' ? cause.level === 'blocker' : isCauseOf(cause, finding.code);
+
+/** The last word of an item's name is its file or setting. */
 const explains = (cause: VerdictFinding, { code, differences = [] }: VerdictFinding): boolean =>
-  (isCertain(cause) && (cause.code !== findingCodes.rehearsal || code === cause.code)) ||
+  isCauseOf(cause, code) ||
   differences.some((name) => cause.text.includes(name.split(' ').at(-1)!)) ||
   (cause.folder !== undefined && differences.every((name) => name.split(' ').at(-1)!.startsWith(`${cause.folder}/`)));
 

@@ -48,3 +48,13 @@ it.each([
     findings.slice(0, count).map((finding) => ({ ...finding, node: 'node2' })),
   );
 });
+
+it("shows another check's warning beside a failed rehearsal, but not beside a failed test", () => {
+  const warning = { resource: 'shop', level: 'warning', code: 'paths', text: 'It cannot write to /srv' } as const;
+  const beside = (code: string): string[] => {
+    const findings = [warning, { resource: 'shop', level: 'blocker', code, text: 'It fails' } as const];
+    const resources = [{ id: 'shop', shouldRun: true }] as never;
+    return verdictFindings(resources, [{ node: 'node2', checked: [], findings }]).map(({ text }) => text);
+  };
+  expect([beside('rehearsal'), beside('servers')]).toEqual([[warning.text, 'It fails'], ['It fails']]);
+});
