@@ -51,8 +51,8 @@ export const backupMessages = {
     advice: 'Give both hosts their former addresses, and repeat the command.',
   },
   'restore-not-compared': {
-    what: 'The copied paths were not compared. {reason}',
-    meaning: 'Until they are, an edit does not reach the other host.',
+    what: 'The copied paths were not compared, so an edit would not reach the other host.',
+    meaning: '{reason}',
     advice: 'Run "pairbeat files sync" before you edit one of them.',
   },
   'restore-address-in-use': {
