@@ -66,10 +66,9 @@ describe('remove NAME', () => {
     expect(await currentStep(removeResource, record, pair.runs.parts())!.isOutdated!(record.notes)).toBe(false);
     // The record may still come from a backup, so it must not start or stop the unit again.
     const parts = pair.runs.parts();
-    const on = vi.fn(parts.pair.on);
+    const on = (node: string): never => expect.fail(`The step has acted on ${node}.`);
     const step = currentStep(removeResource, record, { ...parts, pair: { ...parts.pair, on } })!;
     expect(await step.perform({ get: (name) => record.notes[name], set() {} })).toMatchObject({ ok: true });
-    expect(on).not.toHaveBeenCalled();
   });
 
   it.each([1, 2, 3, 4])('repeats its commit %i if the peer has returned before the outcome was known', async (lost) => {
