@@ -167,7 +167,8 @@ describe.each([
     await host.order(leaseOf(200));
     await host.start('fd02::5/64/eth0');
     await host.order(leaseOf(300));
-    expect(ip('-6 route show fd02::/64')).toMatch(/dev eth0 .*expires 2\d\dsec/);
+    const seconds = /dev eth0 .*expires (\d+)sec/.exec(ip('-6 route show fd02::/64'))?.[1];
+    expect(Math.ceil(Number(seconds) / 100)).toBe(3);
   });
 
   it('the first address of a subnet will not take the others with it', async () => {
