@@ -12,7 +12,7 @@ import { isRunning } from '../units/unit.ts';
 import { statusOf } from '../units/unit-files.ts';
 import { comparisonOf, sourceOf } from './compared-files.ts';
 import { OpenedFiles } from './opened-files.ts';
-import { askUnit, listening, runTest } from './questions.ts';
+import { listening, probePorts, runTest, sendRequests } from './questions.ts';
 import type { FileFacts, Observation, Performance, Script, ScriptedUnit } from './script.ts';
 import { untilStable } from './stability.ts';
 
@@ -44,18 +44,24 @@ export async function perform(script: Script, runDir: string): Promise<Performan
   const hasStarted = (await showUnits(names)).map(isRunning);
   const awaited = units.flatMap(({ endpoints }, at) => (hasStarted[at] ? endpoints : []));
   await untilStable(async () => awaited.every(await listening()), patienceMs);
+  const explain = async (observations: readonly Observation[]): Promise<Observation[]> => {
+    if (observations.every(({ isGood }) => isGood)) return [...observations];
+    files?.update();
+    await runProgram('journalctl', ['--sync']);
+    const errors = new Map<string | undefined, string | undefined>();
+    for (const { resource, unit } of units)
+      errors.set(resource, errors.get(resource) || (await errorOf(unit, files)) || refusals.get(unit));
+    return observations.map((one) => (one.isGood || one.output ? one : { ...one, output: errors.get(one.resource) }));
+  };
   const answers: Observation[] = [];
-  for (const unit of units) answers.push(...(await askUnit(unit)));
+  // A probe tries several protocols on a port, and the service may log them as errors, which explain no request.
+  for (const unit of units) answers.push(...(await explain(await sendRequests(unit))));
+  for (const unit of units) answers.push(...(await probePorts(unit)));
   for (const test of script.tests) answers.push(await runTest(test, script));
   // A service may crash at its first request.
   const starts = (await showUnits(names)).map((properties, at) => startOf(units[at]!, properties));
   files?.update();
-  const observations = [...starts, ...answers];
-  await runProgram('journalctl', ['--sync']);
-  const errors = new Map<string | undefined, string | undefined>();
-  for (const { resource, unit } of units)
-    errors.set(resource, errors.get(resource) || (await errorOf(unit, files)) || refusals.get(unit));
-  const explained = observations.map((one) => (one.isGood ? one : { output: errors.get(one.resource), ...one }));
+  const explained = await explain([...starts, ...answers]);
   return {
     observations: explained,
     files: files && factsOf(files, script),

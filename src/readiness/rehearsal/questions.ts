@@ -30,13 +30,17 @@ function describe(scheme: string, reply: Reply): Pick<Observation, 'result' | 'i
   return { result: isGood ? 'accepts connections' : 'gives no answer', isGood };
 }
 
-export async function askUnit({ resource, endpoints, requests }: ScriptedUnit): Promise<Observation[]> {
+export async function sendRequests({ resource, requests }: ScriptedUnit): Promise<Observation[]> {
   const observations: Observation[] = [];
   for (const request of requests) {
     const failed = await sendRequest(request, timeouts);
     const result = failed === undefined ? 'passes' : `fails, because ${failed.cause}`;
     observations.push({ resource, kind: 'request', subject: `the request ${request.url}`, result, isGood: !failed });
   }
+  return observations;
+}
+
+export async function probePorts({ resource, endpoints }: ScriptedUnit): Promise<Observation[]> {
   const isListening = await listening();
   const askPort = async (endpoint: Endpoint): Promise<Observation> => {
     const { protocol, address, port } = endpoint;
@@ -48,7 +52,7 @@ export async function askUnit({ resource, endpoints, requests }: ScriptedUnit): 
         : { result: isOpen ? 'is open' : 'is closed', isGood: isOpen };
     return { resource, kind: 'port', subject, ...answer };
   };
-  return [...observations, ...(await Promise.all(endpoints.map(askPort)))];
+  return Promise.all(endpoints.map(askPort));
 }
 
 /** As in `ready.d`, a test with the name of a resource concerns that resource. */

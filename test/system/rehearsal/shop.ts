@@ -9,7 +9,14 @@ fs.writeFileSync('/var/lib/shop/started', '');
 for (const until = Date.now() + 1500; Date.now() < until; );
 try {
   const page = fs.readFileSync('/srv/shop/current/page.txt');
-  require('http').createServer((_, answer) => answer.end(page)).listen(8000);
+  require('http').createServer((_, answer) => {
+    if (page.length === 0) log('ERROR: the page is empty');
+    answer.writeHead(page.length === 0 ? 500 : 200).end(page);
+  }).listen(8000);
+  require('net').createServer((peer) => {
+    if (page.length === 0) log('ERROR: invalid command on the control port');
+    peer.on('error', () => {}).end('refused\\n');
+  }).listen(8001, '127.0.0.1');
 } catch (error) {
   log('FATAL: ' + error.code + ' for the page');
   process.exit(1);

@@ -108,6 +108,13 @@ export function stepsOn(site: AnySite, rounds: number, words: readonly string[])
       assert.doesNotMatch(asNobody.stdout, /EACCES/);
       await node2.must(['chmod', '644', '/srv/shop/42/page.txt']);
     },
+    async 'a failed request is explained by its own error, and not by that of a probed control port'() {
+      await shell(node2, 'cd /srv/shop/42; cp -p page.txt /root; : >page.txt');
+      const output = await rehearse(node1, 1);
+      await shell(node2, 'cp -p /root/page.txt /srv/shop/42');
+      assert.match(output, /FAILED shop on node2 .*the page is empty/);
+      assert.doesNotMatch(output, /invalid command/);
+    },
     async 'an old release is named, and can be accepted'() {
       await node2.must(['ln', '-sfn', '41', '/srv/shop/current']);
       assert.match(await rehearse(node1, 1), /FAILED shop on node2 .*\/srv\/shop\/42\/page.txt/);
