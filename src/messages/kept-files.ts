@@ -117,6 +117,10 @@ export const keptFileMessages = {
       },
     },
   },
+  'kept-files-unrecorded': {
+    what: '{path} is not copied, because it differs between the hosts, and neither has a record of the last copy.',
+    advice: 'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE {path}".',
+  },
   'kept-files-untried': {
     what: '{path} is not copied, because it was changed on {node} during a "pairbeat patch" that has not completed.',
     advice:

@@ -213,6 +213,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'kept-files-writer-gets-root': 'unsafe',
   'kept-files-conflict': 'unsafe',
   'kept-files-doubt': 'unsafe',
+  'kept-files-unrecorded': 'unsafe',
   'kept-files-untried': 'unsafe',
   'kept-files-busy': 'try-again',
   'kept-files-changing': 'try-again',

@@ -40,13 +40,15 @@ export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep
   },
 });
 
+const differences: readonly string[] = ['kept-files-doubt', 'kept-files-unrecorded'];
+
 /** Hosts without an agreement cannot tell which of them was edited, so the first one must precede any edit. */
 export const firstAgreementStep = ({ pair, warn }: TaskContext): TaskStep => ({
   title: 'Compare the paths of "pairbeat add files"',
   async perform() {
     const problems = await attemptOn(pair.nodes[0], () => syncNow(pair, [], []));
     // The plan has named each path that differs, and only the backup tells which host is right.
-    const cause = problems.ok ? problems.value.find(({ code }) => code !== 'kept-files-doubt') : problems.problem;
+    const cause = problems.ok ? problems.value.find(({ code }) => !differences.includes(code)) : problems.problem;
     if (cause !== undefined) warn({ code: 'restore-not-compared', fields: { reason: describe(cause).what } });
     return success(undefined);
   },

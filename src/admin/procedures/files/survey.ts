@@ -123,6 +123,7 @@ function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefine
   const merged = disjointCopy(path, sides);
   if (merged !== undefined) return merged;
   if (direction.kind === 'conflict') return held('kept-files-conflict');
+  if (sides.every(({ since }) => since === undefined)) return held('kept-files-unrecorded');
   const { node, doubt } = direction;
   if (doubt === 'patched') return held('kept-files-untried', { node });
   return held('kept-files-doubt', { node, doubt, peer: copyFrom(path, sides, node).to.node });

@@ -647,6 +647,7 @@ describe('the steps for other tasks', () => {
     const step = firstAgreementStep(hosts.runs.parts());
     expect(await step.perform(notes)).toMatchObject({ ok: true });
     expect(hosts.runs.warnings).toEqual([]);
+    expect(await hosts.sync()).toEqual(['unrecorded']);
     hosts.answersLeft = 0;
     expect(await step.perform(notes)).toMatchObject({ ok: true });
     expect(hosts.runs.warnings).toMatchObject([
