@@ -88,9 +88,14 @@ export async function runPairbeat(
     }
     // commander would drop the action from `help COMMAND ACTION`.
     if (argv.length > 2) {
-      const code = await runPairbeat([...argv.slice(1), '--help'], terminal, services);
+      let shown = '';
+      const out: Terminal['out'] = (text, form) => {
+        shown += text;
+        terminal.out(text, form);
+      };
+      const code = await runPairbeat([...argv.slice(1), '--help'], { ...terminal, out }, services);
       const words = argv.slice(1).filter((word) => /^\w[\w-]*$/.test(word));
-      if (words.length > 1)
+      if (words.length > 1 && !shown.startsWith(`Usage: pairbeat ${words.join(' ')} `))
         terminal.error(`\nTo search the manual, run "pairbeat help --search ${words.join(' ')}".\n`);
       return code;
     }

@@ -48,6 +48,14 @@ it("names the search for words that follow a command, because the command's help
   expect((await topicsOf('--search', 'backup', 'volume')).slice(0, 3)).toContain('configure/volume');
 });
 
+it('names no search after the help of an action', async () => {
+  expect(await help('add', 'volume')).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/^Usage: pairbeat add volume /),
+    error: '',
+  });
+});
+
 it('lists only the pages that contain every word, in any capitals', async () => {
   const both = await topicsOf('REDFISH', 'proxmox');
   expect(both).toContain('configure/fencing');
