@@ -44,7 +44,7 @@ export const nginx: Feature = {
     await servesOnce(pair, 'nginx', `http://${serviceAddress}/`);
     // The commands have written every line of the configuration.
     for (const host of pair.site.hosts)
-      assert.deepEqual(host.read('/var/log/ha-log').match(/\S+:\d+:\d+: warning: .*/g), null);
+      assert.doesNotMatch(await host.must(['cat', '/var/log/ha-log']), /\S+:\d+:\d+: warning: /);
   },
   isRemoved: ({ site }) => checkDissolved(site),
 };
