@@ -159,7 +159,9 @@ await enterHosts(import.meta.url, { packages: [...basePackages, 'corosync-qnetd'
       },
       async 'etcd replaces qnetd, and nginx keeps running'() {
         const before = nginx();
-        const { protection, witness } = await json(...etcd.words);
+        // The wiped pair of the first story has left its record under the usual name.
+        const answer = await pairbeat(node1, ...etcd.words, '--name', 'second', '--json');
+        const { protection, witness } = JSON.parse(answer);
         assert.deepEqual([protection, witness.kind, nginx(), hasRecord(node1)], ['PROTECTED', 'etcd', before, false]);
       },
       async 'witness remove keeps the preparation, and a purge deletes it'() {
