@@ -39,7 +39,8 @@ export async function makePair(site: Site, watchdogSeconds: number, ...initOptio
 }
 
 export async function addWitness(site: Site, watchdog: string, kind: WitnessKind): Promise<void> {
-  await addToHaCf(site, watchdog);
+  // The removal of an earlier witness keeps the watchdog.
+  if (!site.hosts[0].read('/etc/ha.d/ha.cf').includes(watchdog)) await addToHaCf(site, watchdog);
   await untilHealthy(site);
   await pairbeat(site.hosts[0], ...(await startWitness(site, kind)).words);
   await untilHealthy(site);
