@@ -147,7 +147,11 @@ function oneAddressTwoServers(site: Site): Story {
       await bothServe();
     },
     'a hung nginx on node2 is restarted': async () => {
+      const pid = (): Promise<string> => node2.must(['systemctl', 'show', '-P', 'MainPID', 'nginx']);
+      const hung = await pid();
       await node2.must(['systemctl', 'kill', '--signal=STOP', 'nginx']);
+      // A stop continues the hung processes, so they answer once more before the restart.
+      await until('another nginx runs', async () => ![hung, '0\n'].includes(await pid()));
       await bothServe();
     },
     'node1 serves all clients while nginx cannot run on node2': async () => {
