@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
-import { installedRecipes, type Page, withTestAddresses, workFolder } from './page.ts';
+import { installedRecipes, Page, withTestAddresses, workFolder } from './page.ts';
 import { address, expectNoWarnings, until } from './pair.ts';
 import type { Recipe } from './recipe.ts';
 import { postgresqlPackages, SqlClient } from './sql-client.ts';
@@ -60,13 +60,14 @@ function steps(site: Site, page: Page): Story {
       await bringOnline(node1);
     },
     'pgpool sends reads to the replica': async () => {
+      const linked = new Page(site, 'postgresql/README.md');
       await site.both(async (host) => {
-        await page.type(host, 'systemctl disable --now pgpool2');
+        await linked.type(host, 'systemctl disable --now pgpool2');
         const settings = host.read(`${installedRecipes}/postgresql/pgpool.conf`);
         host.write('/etc/pgpool2/pgpool.conf', withTestAddresses(settings));
         await page.type(host, 'systemctl mask');
       });
-      await page.type(node1, 'crm configure load update pgpool');
+      await linked.type(node1, 'crm configure load update pgpool');
       client.port = 5433;
       await until('the replica answers', async () => {
         const { code, stdout } = await client.query('select host(inet_server_addr())');
