@@ -1,5 +1,6 @@
 /** Decides which of the opened files must be equal on both hosts, and finds those that are not. */
 import { basename } from 'node:path';
+import { contentOf } from '../compare/content.ts';
 import { isConfigurationFile, isExcluded, isPackaged } from '../compare/paths.ts';
 import { isLog } from '../units/provided-paths.ts';
 import type { FileFacts } from './script.ts';
@@ -42,10 +43,15 @@ function matcherOf(files: readonly Entry[]): (file: Entry) => boolean {
   return (file) => identitiesOf(file).some((identity) => identities.has(identity));
 }
 
+/** Empty files and lookup tables all have this digest, so it identifies no file. */
+const blankDigest = contentOf('', Buffer.alloc(0), new Map()).literal;
+
 /** The kernel reports the target of a link, so a copy in place of the link is the same content under another name. */
 function renamedAmong(ofControl: readonly Entry[], ofPassive: readonly Entry[]): Set<string> {
   const within = (files: readonly Entry[], others: readonly Entry[]): string[] => {
-    const contents = new Set(others.flatMap(([, { digests }]) => digests));
+    const contents = new Set(
+      others.flatMap(([, { digests }]) => digests.filter((one) => !blankDigest.startsWith(one))),
+    );
     return files.flatMap(([path, { digests }]) => (digests.some((digest) => contents.has(digest)) ? path : []));
   };
   return new Set([...within(ofControl, ofPassive), ...within(ofPassive, ofControl)]);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { withFormerOutputs } from '../../../../src/admin/procedures/rehearsal/host-steps.ts';
 import { confirmed } from '../../../../src/admin/procedures/rehearsal/rehearse.ts';
 import { outcomeOf } from '../../../../src/protocol/rehearsal.ts';
+import { contentOf } from '../../../../src/readiness/compare/content.ts';
 import { comparisonOf, differingFiles, sourceOf } from '../../../../src/readiness/rehearsal/compared-files.ts';
 import type { Observation, Performance } from '../../../../src/readiness/rehearsal/script.ts';
 import { type Comparison, judge } from '../../../../src/readiness/rehearsal/verdict.ts';
@@ -169,6 +170,18 @@ describe('the comparison of the opened files', () => {
     expect(kinds({ [target]: 'a' }, { [link]: 'old' })).toEqual([`missing ${target}`, `added ${link}`]);
     expect(kinds({ [target]: 'a' }, { [target]: 'a', [link]: 'a' })).toEqual([`added ${link}`]);
     expect(kinds({ '/etc/x': 'a', '/etc/y': 'b' }, { '/etc/x': 'b', '/etc/y': 'a' })).toHaveLength(2);
+  });
+
+  it('takes no lookup table or empty file for the copy of another one', () => {
+    const digest = (path: string, text: string) => contentOf(path, Buffer.from(text), new Map()).literal.slice(0, 8);
+    for (const [one, other, text] of [
+      ['/etc/postfix/virtual.db', '/etc/postfix/transport.db', 'table\0'],
+      ['/etc/app/payments.enabled', '/etc/app/maintenance', ''],
+    ] as const)
+      expect(kinds({ [one]: digest(one, text) }, { [other]: digest(other, text) })).toEqual([
+        `missing ${one}`,
+        `added ${other}`,
+      ]);
   });
 
   it('accepts an equal release in another folder, a patched library, and a file that is only not opened yet', () => {
