@@ -1,6 +1,7 @@
 /** Starts the units of a script inside a sandbox, asks them, and reports what it has observed. */
 import { statfsSync } from 'node:fs';
 import { basename } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { errorInJournal, errorInLog } from '../../io/agents/journal-error.ts';
 import { markerOfUnit, setMarker } from '../../io/agents/start-markers.ts';
 import { readStart } from '../../io/files/file-start.ts';
@@ -19,6 +20,8 @@ import { untilStable } from './stability.ts';
 const startTimeoutMs = 100_000;
 /** The list must fit into one message to the peer. The passive host's answer also has the control's files. */
 const listBytesMax = { control: 40_000, passive: 48_000 };
+/** A service may log its error after it has answered. */
+const logDelayMs = 1000;
 const readBytesMax = 32 << 20;
 
 function observeFiles(): OpenedFiles | undefined {
@@ -46,6 +49,7 @@ export async function perform(script: Script, runDir: string): Promise<Performan
   await untilStable(async () => awaited.every(await listening()), patienceMs);
   const explain = async (observations: readonly Observation[]): Promise<Observation[]> => {
     if (observations.every(({ isGood }) => isGood)) return [...observations];
+    await sleep(logDelayMs);
     files?.update();
     await runProgram('journalctl', ['--sync']);
     const errors = new Map<string | undefined, string | undefined>();
