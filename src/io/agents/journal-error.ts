@@ -10,6 +10,7 @@ const parseEntry = jsonParser({
     MESSAGE: { anyOf: [text, { type: 'array', items: { type: 'integer' } }] },
     _PID: text,
     PRIORITY: text,
+    _TRANSPORT: text,
     _SYSTEMD_INVOCATION_ID: text,
   },
   required: ['MESSAGE'],
@@ -49,12 +50,17 @@ export function errorInJournal(output: string): string {
   // Python names the error only after the frames of its stack.
   const hasFrames = messages.some((line) => line.startsWith('Traceback (most recent'));
   const lines = messages
-    .map((message, at) => ({ message, isError: Number(chosen[at]!.PRIORITY) <= errorPriority }))
+    .map((message, at) => {
+      const { PRIORITY, _TRANSPORT } = chosen[at]!;
+      // Standard output has no priorities.
+      const isPrinted = _TRANSPORT === 'stdout' && errorPatterns[0]!.test(message.replace(option, ''));
+      return { message, isError: isPrinted || Number(PRIORITY) <= errorPriority };
+    })
     .filter(({ message }) => !hasFrames || !/^(\s|Traceback \(most recent)/.test(message))
     .map(({ message, isError }) => ({ line: stripVTControlCharacters(message).replace(/\s+/g, ' ').trim(), isError }))
     .filter(({ line }) => line !== '')
     .reverse();
-  // The first error is usually the cause, and the next lines often complete it. Standard output has no priorities.
+  // The first error is usually the cause, and the next lines often complete it.
   const firstErrors = [
     lines.findIndex(({ isError }) => isError),
     ...errorPatterns.map((pattern) => lines.findIndex(({ line }) => pattern.test(line.replace(option, '')))),

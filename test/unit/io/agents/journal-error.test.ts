@@ -20,6 +20,14 @@ it.each([
     "open '/var/log/audit' failed | exiting (due to fatal error)",
   ],
   [
+    'an error on standard error that precedes a logged one',
+    [
+      { ...own('error: cannot bind port 80'), PRIORITY: '6', _TRANSPORT: 'stdout' },
+      { ...own('exiting'), PRIORITY: '3' },
+    ],
+    'error: cannot bind port 80 | exiting',
+  ],
+  [
     'no list of options',
     [own("built with '--enable-warn-error' 'CFLAGS=-Werror=format -Wno-error'"), own('cannot bind')],
     'cannot bind',
