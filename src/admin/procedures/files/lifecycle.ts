@@ -47,9 +47,12 @@ export const firstAgreementStep = ({ pair, warn }: TaskContext): TaskStep => ({
   title: 'Compare the paths of "pairbeat add files"',
   async perform() {
     const problems = await attemptOn(pair.nodes[0], () => syncNow(pair, [], []));
-    // The plan has named each path that differs, and only the backup tells which host is right.
-    const cause = problems.ok ? problems.value.find(({ code }) => !differences.includes(code)) : problems.problem;
-    if (cause !== undefined) warn({ code: 'restore-not-compared', fields: { reason: describe(cause).what } });
+    for (const problem of problems.ok ? problems.value : [problems.problem]) {
+      if (!problems.ok || problem.code === 'procedure-node-unavailable')
+        warn({ code: 'restore-not-compared', fields: { reason: describe(problem).what } });
+      // The plan has named each path that differs, and only the backup tells which host is right.
+      else if (!differences.includes(problem.code)) warn(problem);
+    }
     return success(undefined);
   },
 });

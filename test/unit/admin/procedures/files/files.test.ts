@@ -655,6 +655,13 @@ describe('the steps for other tasks', () => {
     ]);
   });
 
+  it('name the own problem of a path that a restore could not compare', async () => {
+    await hosts.add();
+    shell('node2', 'truncate -s 1T site/key');
+    await firstAgreementStep(hosts.runs.parts()).perform(notes);
+    expect(hosts.runs.warnings).toMatchObject([{ code: 'kept-files-too-large' }]);
+  });
+
   it('end the copying when the pair is dissolved, and undo that', async () => {
     await hosts.add();
     const step = dissolveStep(hosts.runs.parts());
