@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { KernelHost } from '../../hosts/kernels/host.ts';
+import { InitPage } from '../../recipes/init-page.ts';
 import { type Fault, logOf } from './faults.ts';
 import { drbdOn, logicalVolume, minorOn, type Roles, type VolumePair } from './pair.ts';
 import { folder } from './services.ts';
@@ -82,6 +83,15 @@ const fileSystemFails: Fault = async (pair, { primary }) => {
   assert.ok(pair.mounts.history.length > mounts, 'The file system has accepted writes after its error.');
 };
 
+/** Without this check, the next error of ext4 would leave the volume without writes. */
+const checkFileSystem: Fault = async (_, { primary }) => {
+  const code = new InitPage('configure/volume.md', 'Check its file system').code('crm -w resource stop');
+  // As at a prompt, the commands go on after e2fsck has reported its corrections with the exit code 1.
+  await primary.must(['sh', '-c', code.replaceAll('/srv/uploads', folder).replace('e2fsck -f', '$& -y')]);
+  const errors = await primary.must(['cat', `/sys/fs/ext4/drbd${await minorOn(primary)}/errors_count`]);
+  assert.equal(errors.trim(), '0');
+};
+
 const bothStall: Fault = (pair, roles) =>
   changesNothing(pair, roles, async () => {
     await pair.site.both(hang);
@@ -106,6 +116,7 @@ export const sickFaults: Readonly<Record<string, Fault>> = {
   'hung-primary': primaryGivesWay(hang),
   'hung-secondary': secondaryHangs,
   'ext4-error': fileSystemFails,
+  e2fsck: checkFileSystem,
   'both-stall': bothStall,
   'slow-secondary': isSlow('secondary'),
   'slow-primary': isSlow('primary'),
