@@ -1,6 +1,6 @@
 /** Decides which of the opened files must be equal on both hosts, and finds those that are not. */
 import { basename } from 'node:path';
-import { contentOf } from '../compare/content.ts';
+import { digestsOf } from '../compare/content.ts';
 import { isConfigurationFile, isExcluded, isPackaged } from '../compare/paths.ts';
 import { isLog } from '../units/provided-paths.ts';
 import type { FileFacts } from './script.ts';
@@ -44,7 +44,7 @@ function matcherOf(files: readonly Entry[]): (file: Entry) => boolean {
 }
 
 /** Empty files and lookup tables all have this digest, so it identifies no file. */
-const blankDigest = contentOf('', Buffer.alloc(0), new Map()).literal;
+const blankDigest = digestsOf('').literal;
 
 /** The kernel reports the target of a link, so a copy in place of the link is the same content under another name. */
 function renamedAmong(ofControl: readonly Entry[], ofPassive: readonly Entry[]): Set<string> {
