@@ -102,9 +102,9 @@ export const keptFileMessages = {
     advice: 'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE".',
   },
   'kept-files-doubt': {
-    what: '{path} is not copied, because on {node} {doubt}.',
+    what: '{path} is not copied, because on {node}[ and on {secondNode}] {doubt}.',
     advice:
-      'Run "pairbeat files keep {peer} {path}" to repair {node}, or "pairbeat files keep {node} {path}" if its files are right.',
+      'See the differences with "pairbeat files". Run "pairbeat files keep {peer} {path}" if the files of {peer} are right, or "pairbeat files keep {node} {path}" if those of {node} are.',
     values: {
       doubt: {
         emptied: 'most of its files are gone or empty, as after a wipe or without its mount',
@@ -116,10 +116,6 @@ export const keptFileMessages = {
         outdated: 'it was changed although that host had missed a copy, as after a restore from a snapshot',
       },
     },
-  },
-  'kept-files-unrecorded': {
-    what: '{path} is not copied, because it differs between the hosts, and neither has a record of the last copy.',
-    advice: 'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE {path}".',
   },
   'kept-files-untried': {
     what: '{path} is not copied, because it was changed on {node} during a "pairbeat patch" that has not completed.',

@@ -213,7 +213,6 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'kept-files-writer-gets-root': 'unsafe',
   'kept-files-conflict': 'unsafe',
   'kept-files-doubt': 'unsafe',
-  'kept-files-unrecorded': 'unsafe',
   'kept-files-untried': 'unsafe',
   'kept-files-busy': 'try-again',
   'kept-files-changing': 'try-again',

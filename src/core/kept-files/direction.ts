@@ -42,7 +42,13 @@ export type Direction =
   | { readonly kind: 'equal' }
   | { readonly kind: 'copy'; readonly from: string }
   | { readonly kind: 'conflict' }
-  | { readonly kind: 'doubt'; readonly node: string; readonly doubt: Doubt | 'unrecorded' | 'outdated' };
+  /** `isShared` means that the same doubt applies to the other host. */
+  | {
+      readonly kind: 'doubt';
+      readonly node: string;
+      readonly doubt: Doubt | 'unrecorded' | 'outdated';
+      readonly isShared: boolean;
+    };
 
 const earlierMax = 200;
 
@@ -89,12 +95,16 @@ function withProposal(side: Side, { since }: Side): Side {
     : side;
 }
 
+const doubtOf = ({ since }: Side): Doubt | 'unrecorded' | undefined =>
+  since === undefined ? 'unrecorded' : isDoubt(since.drift) ? since.drift : undefined;
+
 export function directionOf(first: Side, second: Side): Direction {
   if (first.digest === second.digest) return { kind: 'equal' };
   const [one, other] = [withProposal(first, second), withProposal(second, first)];
-  for (const { node, since } of [one, other]) {
-    if (since === undefined) return { kind: 'doubt', node, doubt: 'unrecorded' };
-    if (isDoubt(since.drift)) return { kind: 'doubt', node, doubt: since.drift };
+  for (const side of [one, other]) {
+    const doubt = doubtOf(side);
+    if (doubt !== undefined)
+      return { kind: 'doubt', node: side.node, doubt, isShared: doubtOf(one) === doubtOf(other) };
   }
   for (const [sender, receiver] of [
     [one, other],
@@ -107,7 +117,7 @@ export function directionOf(first: Side, second: Side): Direction {
     if (sent.earlier.includes(held.id))
       return held.drift === 'none'
         ? { kind: 'copy', from: sender.node }
-        : { kind: 'doubt', node: receiver.node, doubt: 'outdated' };
+        : { kind: 'doubt', node: receiver.node, doubt: 'outdated', isShared: false };
   }
   return { kind: 'conflict' };
 }

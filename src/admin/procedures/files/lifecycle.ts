@@ -40,8 +40,6 @@ export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep
   },
 });
 
-const differences: readonly string[] = ['kept-files-doubt', 'kept-files-unrecorded'];
-
 /** Hosts without an agreement cannot tell which of them was edited, so the first one must precede any edit. */
 export const firstAgreementStep = ({ pair, warn }: TaskContext): TaskStep => ({
   title: 'Compare the paths of "pairbeat add files"',
@@ -51,7 +49,7 @@ export const firstAgreementStep = ({ pair, warn }: TaskContext): TaskStep => ({
       if (!problems.ok || problem.code === 'procedure-node-unavailable')
         warn({ code: 'restore-not-compared', fields: { reason: describe(problem).what } });
       // The plan has named each path that differs, and only the backup tells which host is right.
-      else if (!differences.includes(problem.code)) warn(problem);
+      else if (problem.code !== 'kept-files-doubt') warn(problem);
     }
     return success(undefined);
   },

@@ -647,7 +647,8 @@ describe('the steps for other tasks', () => {
     const step = firstAgreementStep(hosts.runs.parts());
     expect(await step.perform(notes)).toMatchObject({ ok: true });
     expect(hosts.runs.warnings).toEqual([]);
-    expect(await hosts.sync()).toEqual(['unrecorded']);
+    // A command of release 1.2.0 has a text and an exit code only for this code.
+    expect(await hosts.sync()).toEqual(['doubt unrecorded node1 node2']);
     hosts.answersLeft = 0;
     expect(await step.perform(notes)).toMatchObject({ ok: true });
     expect(hosts.runs.warnings).toMatchObject([

@@ -131,8 +131,8 @@ export class TwoHosts {
     // The kernel's clock for files is coarse, and the next edit needs a later time.
     await delay(30);
     return (result.ok ? result.value : [result]).map(({ problem: { code, fields } }) =>
-      [code.replace('kept-files-', ''), fields['doubt'] ?? fields['reason'] ?? [], fields['node'] ?? []]
-        .flat()
+      [code.replace('kept-files-', ''), fields['doubt'] ?? fields['reason'], fields['node'], fields['secondNode']]
+        .filter((word) => word !== undefined)
         .join(' '),
     );
   }
