@@ -16,8 +16,8 @@ const hasSandbox = async (host: AnyHost): Promise<boolean> =>
 const scopesOn = (host: AnyHost): Promise<string> =>
   systemctl(host, 'list-units', '--all', '--no-legend', 'pairbeat-sandbox-*');
 
-async function outputOfRehearsal(host: AnyHost, expectedCode: number): Promise<string> {
-  const { code, stdout, stderr } = await host.run(['pairbeat', 'rehearse'], { timeoutMs: 600_000 });
+async function outputOfRehearsal(host: AnyHost, expectedCode: number, ...options: string[]): Promise<string> {
+  const { code, stdout, stderr } = await host.run(['pairbeat', 'rehearse', ...options], { timeoutMs: 600_000 });
   assert.equal(code, expectedCode, stdout + stderr);
   return stdout;
 }
@@ -110,9 +110,10 @@ export function stepsOn(site: AnySite, rounds: number, words: readonly string[])
     },
     async 'a failed request is explained by its own error, and not by that of a probed control port'() {
       await shell(node2, 'cd /srv/shop/42; cp -p page.txt /root; : >page.txt');
-      const output = await rehearse(node1, 1);
+      const output = await outputOfRehearsal(node1, 1, '--json');
       await shell(node2, 'cp -p /root/page.txt /srv/shop/42');
-      assert.match(output, /FAILED shop on node2 .*the page is empty/);
+      assert.match(output, /"TCP port 8001 of the loopback address"/, 'The control port was not probed.');
+      assert.match(output, /"output": ?"[^"]*the page is empty/);
       assert.doesNotMatch(output, /invalid command/);
     },
     async 'an old release is named, and can be accepted'() {
