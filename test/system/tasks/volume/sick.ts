@@ -83,13 +83,18 @@ const fileSystemFails: Fault = async (pair, { primary }) => {
   assert.ok(pair.mounts.history.length > mounts, 'The file system has accepted writes after its error.');
 };
 
+const errorsOn = async (host: KernelHost): Promise<number> =>
+  Number(await host.must(['cat', `/sys/fs/ext4/drbd${await minorOn(host)}/errors_count`]));
+
 /** Without this check, the next error of ext4 would leave the volume without writes. */
-const checkFileSystem: Fault = async (_, { primary }) => {
+const checkFileSystem: Fault = async (pair, roles) => {
+  if ((await errorsOn(roles.primary)) === 0) await fileSystemFails(pair, roles);
+  const { primary } = await pair.recovers();
+  assert.notEqual(await errorsOn(primary), 0);
   const code = new InitPage('configure/volume.md', 'Check its file system').code('crm -w resource stop');
   // As at a prompt, the commands go on after e2fsck has reported its corrections with the exit code 1.
   await primary.must(['sh', '-c', code.replaceAll('/srv/uploads', folder).replace('e2fsck -f', '$& -y')]);
-  const errors = await primary.must(['cat', `/sys/fs/ext4/drbd${await minorOn(primary)}/errors_count`]);
-  assert.equal(errors.trim(), '0');
+  assert.equal(await errorsOn(primary), 0);
 };
 
 const bothStall: Fault = (pair, roles) =>
