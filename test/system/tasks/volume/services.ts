@@ -11,7 +11,7 @@ export const volumePackages: readonly string[] = [
 export const folder: string = '/var/lib/mysql';
 export const filesFolder: string = `${folder}/.web/files`;
 const incomingFolder: string = `${folder}/.web/incoming`;
-const oldFolder: string = `${folder}/.web/old`;
+export const oldFolder: string = `${folder}/.web/old`;
 
 const settings: Readonly<Record<string, string>> = {
   '/etc/nginx/nginx.conf': `user root;

@@ -1,9 +1,10 @@
 /** Stories about what else happens on a host with a volume: other users of DRBD, containers, reboots and a second volume. */
 import assert from 'node:assert/strict';
 import { type KernelHost, spareDisks } from '../../hosts/kernels/host.ts';
+import { InitPage } from '../../recipes/init-page.ts';
 import { type Fault, logOf, survivesLossOf } from './faults.ts';
 import { until, type VolumePair } from './pair.ts';
-import { folder } from './services.ts';
+import { folder, oldFolder } from './services.ts';
 
 const secondFolder: string = '/srv/mail';
 
@@ -40,6 +41,21 @@ export const reboot: Fault = (pair, { primary, secondary }) =>
     await until('the host reboots', () => logOf(primary, lines).includes('The host reboots.'));
     assert.match(logOf(primary, lines), /role\( Primary -> Secondary \)/);
   });
+
+/** The archive has only the old data, because the judge would miss the writes that followed a whole backup. */
+const backUpAndRestore: Fault = async (pair, { primary, secondary }) => {
+  const page = new InitPage('configure/volume.md', 'Back it up and restore it');
+  const typed = (start: string): string[] => {
+    const code = page.code(start).replace('-C /srv/uploads', `-C ${oldFolder}`).replace('/srv/uploads', folder);
+    return ['sh', '-ec', code.replace('DATE', '*')];
+  };
+  await pair.site.both((host) => host.must(['mkdir', '-p', '/mnt/backup']));
+  assert.notEqual((await secondary.run(typed('mountpoint'))).code, 0, 'The passive host has saved an empty folder.');
+  await primary.must(typed('mountpoint'));
+  await primary.must(['find', oldFolder, '-mindepth', '1', '-delete']);
+  await primary.must(typed('crm -w resource stop'));
+  await pair.move(await pair.recovers());
+};
 
 const growThenPowerCut: Fault = async (pair, { primary, secondary }) => {
   const blocksOn = async (host: KernelHost): Promise<number> => Number(await host.must(['stat', '-f', '-c%b', folder]));
@@ -85,6 +101,7 @@ export const cutDuringRemoval: Fault = async (pair, { primary, secondary }) => {
 
 /** A pair can go through each of these only once. */
 export const lastingChanges: Readonly<Record<string, Fault>> = {
+  restore: backUpAndRestore,
   'grow-then-cut': growThenPowerCut,
   'two-volumes': twoVolumesAndSwappedDisks,
 };
