@@ -798,6 +798,14 @@ export const suites: readonly Suite[] = [
     load: 'alone',
   },
   {
+    name: 'task-volume-no-handler',
+    purpose: "The judge of the volume's stories finds the writes that DRBD loses without its fencing",
+    tier: 'release',
+    program: program('system/tasks/volume.ts', 'no-handler', '--deadtime', '10'),
+    needs: ['hosts', 'kernels'],
+    load: 'alone',
+  },
+  {
     name: 'compose-volume',
     purpose: "A Compose project's databases on volumes lose no write in ten moves and power cuts, and never run twice",
     tier: 'release',

@@ -37,8 +37,8 @@ const titles: readonly string[] = [
   ...namesWith('etcd'),
   ...Object.keys(lastingChanges),
   'postgresql',
-  'no-handler',
-  ...(named.includes('remove-cut') ? ['remove-cut'] : []),
+  // These need a pair of their own, without the second volume and the database, which also refuse a stale host.
+  ...['remove-cut', 'no-handler'].filter((name) => named.includes(name)),
 ];
 
 const selects = (word: string, title: string): boolean => word === title || title.split('/').includes(word);
@@ -87,8 +87,10 @@ function stepsOn(site: KernelSite): Step[] {
   if (!values['etcd-first'] && [...namesWith('etcd'), 'postgresql'].some(isChosen)) addWitness();
   addFaults('etcd/');
   addFaults('', lastingChanges);
-  if (isChosen('postgresql'))
+  if (isChosen('postgresql')) {
     for (const [name, work] of Object.entries(postgresqlStory(site))) add(`postgresql: ${name}`, work);
+    add('postgresql: the volume in its group has every write', () => pair.recovers());
+  }
   if (isChosen('remove-cut'))
     add('remove-cut: the data returns without the peer', async () => cutDuringRemoval(pair, await pair.recovers()));
   if (isChosen('no-handler'))
