@@ -111,7 +111,7 @@ export const keptFileMessages = {
         restored: 'it has changes with old times or was refilled, as after a restore from a backup',
         truncated: 'a file is empty or cut off, as after a full disk or a power cut',
         full: 'it was changed while a disk was full or nearly full, so a write may have failed',
-        sick: 'it was changed while that host was sick, so a write may have failed',
+        sick: 'it was changed while the host was sick, so a write may have failed',
         unrecorded: 'the record of the last copy is missing, as after a reinstallation',
         outdated: 'it was changed although that host had missed a copy, as after a restore from a snapshot',
       },
