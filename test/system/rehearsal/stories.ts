@@ -113,6 +113,7 @@ export function stepsOn(site: AnySite, rounds: number, words: readonly string[])
       const output = await outputOfRehearsal(node1, 1, '--json');
       await shell(node2, 'cp -p /root/page.txt /srv/shop/42');
       assert.match(output, /"TCP port 8001 of the loopback address"/, 'The control port was not probed.');
+      assert.match(output, /the request \S+ passes on node1, but on node2 it fails/);
       assert.match(output, /"output": ?"[^"]*the page is empty/);
       assert.doesNotMatch(output, /invalid command/);
     },
