@@ -35,7 +35,8 @@ create user client; grant insert on shop.ledger to client`;
 
 const makeOldFiles: string = `mkdir ${oldFolder}; cd ${oldFolder}
 head -c 3000000 /dev/urandom >photo; ln photo same; ln -s photo link
-chown www-data:adm photo; chmod 2750 .; setfacl -m u:nobody:r photo; setfacl -d -m g:adm:rx .; setfattr -n user.origin -v camera photo`;
+chown www-data:adm photo; chmod 2750 .; setfacl -m u:nobody:r photo; setfacl -d -m g:adm:rx .; setfattr -n user.origin -v camera photo
+setfattr -n trusted.seal -v root photo`;
 
 export const sqlOn = (host: KernelHost, statements: string): Promise<string> =>
   host.must(['mariadb', '-Ne', statements]);

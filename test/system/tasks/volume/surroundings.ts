@@ -50,7 +50,8 @@ const backUpAndRestore: Fault = async (pair, { primary, secondary }) => {
     return ['sh', '-ec', code.replace('DATE', '*')];
   };
   await pair.site.both((host) => host.must(['mkdir', '-p', '/mnt/backup']));
-  assert.notEqual((await secondary.run(typed('mountpoint'))).code, 0, 'The passive host has saved an empty folder.');
+  await secondary.run(['sh', '-c', page.code('mountpoint').replaceAll('/srv/uploads', folder)]);
+  assert.equal(await secondary.must(['ls', '/mnt/backup']), '', 'The passive host has saved an empty folder.');
   await primary.must(typed('mountpoint'));
   await primary.must(['find', oldFolder, '-mindepth', '1', '-delete']);
   await primary.must(typed('crm -w resource stop'));
