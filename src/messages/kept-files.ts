@@ -3,6 +3,17 @@ import type { MessageTable } from './template.ts';
 
 const notForData = "A service's data needs replication (docs/recipes/README.md).";
 
+const doubts = {
+  emptied: 'most of its files are gone or empty, as after a wipe or without its mount',
+  restored: 'it has changes with old times or was refilled, as after a restore from a backup',
+  truncated: 'a file is empty or cut off, as after a full disk or a power cut',
+  full: 'it was changed while a disk was full or nearly full, so a write may have failed',
+  sick: 'it was changed while the host was sick, so a write may have failed',
+  unrecorded: 'the record of the last copy is missing, as after a reinstallation',
+  outdated: 'it was changed although that host had missed a copy, as after a restore from a snapshot',
+  patched: 'it was changed during a "pairbeat patch" that has not completed',
+};
+
 export const keptFileMessages = {
   'kept-files-path-refused': {
     what: 'Pairbeat does not copy "{path}", because {reason}.',
@@ -102,20 +113,11 @@ export const keptFileMessages = {
     advice: 'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE".',
   },
   'kept-files-doubt': {
-    what: '{path} is not copied, because on {node}[ and on {secondNode}] {doubt}.',
+    what: '{path} is not copied, because on {node} {doubt}.',
+    meaning: '[On {peer}, {peerDoubt}.]',
     advice:
       'See the differences with "pairbeat files". Run "pairbeat files keep {peer} {path}" if the files of {peer} are right, or "pairbeat files keep {node} {path}" if those of {node} are.',
-    values: {
-      doubt: {
-        emptied: 'most of its files are gone or empty, as after a wipe or without its mount',
-        restored: 'it has changes with old times or was refilled, as after a restore from a backup',
-        truncated: 'a file is empty or cut off, as after a full disk or a power cut',
-        full: 'it was changed while a disk was full or nearly full, so a write may have failed',
-        sick: 'it was changed while the host was sick, so a write may have failed',
-        unrecorded: 'the record of the last copy is missing, as after a reinstallation',
-        outdated: 'it was changed although that host had missed a copy, as after a restore from a snapshot',
-      },
-    },
+    values: { doubt: doubts, peerDoubt: doubts },
   },
   'kept-files-untried': {
     what: '{path} is not copied, because it was changed on {node} during a "pairbeat patch" that has not completed.',

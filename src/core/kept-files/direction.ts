@@ -42,12 +42,11 @@ export type Direction =
   | { readonly kind: 'equal' }
   | { readonly kind: 'copy'; readonly from: string }
   | { readonly kind: 'conflict' }
-  /** `isShared` means that the same doubt applies to the other host. */
   | {
       readonly kind: 'doubt';
       readonly node: string;
       readonly doubt: Doubt | 'unrecorded' | 'outdated';
-      readonly isShared: boolean;
+      readonly peerDoubt?: Doubt | 'unrecorded' | undefined;
     };
 
 const earlierMax = 200;
@@ -101,11 +100,9 @@ const doubtOf = ({ since }: Side): Doubt | 'unrecorded' | undefined =>
 export function directionOf(first: Side, second: Side): Direction {
   if (first.digest === second.digest) return { kind: 'equal' };
   const [one, other] = [withProposal(first, second), withProposal(second, first)];
-  for (const side of [one, other]) {
-    const doubt = doubtOf(side);
-    if (doubt !== undefined)
-      return { kind: 'doubt', node: side.node, doubt, isShared: doubtOf(one) === doubtOf(other) };
-  }
+  const [doubt, peerDoubt] = [doubtOf(one), doubtOf(other)];
+  if (doubt !== undefined) return { kind: 'doubt', node: one.node, doubt, peerDoubt };
+  if (peerDoubt !== undefined) return { kind: 'doubt', node: other.node, doubt: peerDoubt };
   for (const [sender, receiver] of [
     [one, other],
     [other, one],
@@ -117,7 +114,7 @@ export function directionOf(first: Side, second: Side): Direction {
     if (sent.earlier.includes(held.id))
       return held.drift === 'none'
         ? { kind: 'copy', from: sender.node }
-        : { kind: 'doubt', node: receiver.node, doubt: 'outdated', isShared: false };
+        : { kind: 'doubt', node: receiver.node, doubt: 'outdated' };
   }
   return { kind: 'conflict' };
 }

@@ -123,10 +123,10 @@ function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefine
   const merged = disjointCopy(path, sides);
   if (merged !== undefined) return merged;
   if (direction.kind === 'conflict') return held('kept-files-conflict');
-  const { node, doubt, isShared } = direction;
+  const { node, doubt, peerDoubt } = direction;
   if (doubt === 'patched') return held('kept-files-untried', { node });
   const peer = copyFrom(path, sides, node).to.node;
-  return held('kept-files-doubt', { node, doubt, peer, ...(isShared && { secondNode: peer }) });
+  return held('kept-files-doubt', { node, doubt, peer, ...(peerDoubt && { peerDoubt }) });
 }
 
 export const isSingleFile = ({ entries }: Readable): boolean => entries[0]?.type === 'file';

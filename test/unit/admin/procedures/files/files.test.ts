@@ -20,6 +20,7 @@ import { refusalOf } from '../../../../../src/core/kept-files/refusals.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
 import { readSets, readTroubles, troubleFile } from '../../../../../src/io/kept-files/records.ts';
 import { TreeWriter } from '../../../../../src/io/kept-files/write-tree.ts';
+import { describeLine, describe as describeProblem } from '../../../../../src/messages/catalogue.ts';
 import type { CheckContext, CheckResult } from '../../../../../src/readiness/check.ts';
 import { writeDataFolders } from '../../../../../src/readiness/data/record.ts';
 import { filesCheck, keptFileTest } from '../../../../../src/readiness/host/files-check.ts';
@@ -648,12 +649,24 @@ describe('the steps for other tasks', () => {
     expect(await step.perform(notes)).toMatchObject({ ok: true });
     expect(hosts.runs.warnings).toEqual([]);
     // A command of release 1.2.0 has a text and an exit code only for this code.
-    expect(await hosts.sync()).toEqual(['doubt unrecorded node1 node2']);
+    expect(await hosts.sync()).toEqual(['doubt unrecorded node1']);
+    const { what, meaning, advice } = describeProblem((await hosts.problemsOfSync())[0]!);
+    expect(`${what} ${meaning}`).toMatch(/on node1 the record .* is missing.* On node2, the record .* is missing/);
+    expect(advice).toMatch(/if the files of node2 are right, .* if those of node1 are/);
     hosts.answersLeft = 0;
     expect(await step.perform(notes)).toMatchObject({ ok: true });
     expect(hosts.runs.warnings).toMatchObject([
       { code: 'restore-not-compared', fields: { reason: expect.stringContaining('node2') } },
     ]);
+  });
+
+  it('name the doubt of each host, and only of a host that has one', async () => {
+    const text = async (): Promise<string> => describeLine((await hosts.problemsOfSync())[0]!);
+    await hosts.add();
+    shell('node1', 'rm -r site/*');
+    expect(await text()).toMatch(/on node1 most of its files are gone[^.]*\.$/);
+    shell('node2', 'rm -r ../state/files');
+    expect(await text()).toMatch(/on node1 most of its files are gone.* On node2, the record .* is missing/);
   });
 
   it('name the own problem of a path that a restore could not compare', async () => {

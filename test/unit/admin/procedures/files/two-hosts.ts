@@ -14,7 +14,7 @@ import {
 } from '../../../../../src/admin/procedures/runner/node-steps.ts';
 import { pack, packResult, unpack } from '../../../../../src/admin/procedures/runner/packing.ts';
 import type { RunningPair } from '../../../../../src/admin/procedures/runner/running-pair.ts';
-import { failure, success } from '../../../../../src/core/base/result.ts';
+import { failure, type Problem, success } from '../../../../../src/core/base/result.ts';
 import { TaskRuns } from '../../../../support/task-runs.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 
@@ -125,13 +125,18 @@ export class TwoHosts {
     return result.ok ? result.value.outcome : result.problem.code;
   }
 
-  /** Runs the copying in the background once, and returns the problems. */
-  async sync(): Promise<string[]> {
+  /** Runs the copying in the background once. */
+  async problemsOfSync(): Promise<Problem[]> {
     const result = await syncHere(this.pair, { choices: [], quietMs: 30, cause: { kind: 'background' } });
     // The kernel's clock for files is coarse, and the next edit needs a later time.
     await delay(30);
-    return (result.ok ? result.value : [result]).map(({ problem: { code, fields } }) =>
-      [code.replace('kept-files-', ''), fields['doubt'] ?? fields['reason'], fields['node'], fields['secondNode']]
+    return (result.ok ? result.value : [result]).map(({ problem }) => problem);
+  }
+
+  /** Does the same, and returns each problem as a few words. */
+  async sync(): Promise<string[]> {
+    return (await this.problemsOfSync()).map(({ code, fields }) =>
+      [code.replace('kept-files-', ''), fields['doubt'] ?? fields['reason'], fields['node']]
         .filter((word) => word !== undefined)
         .join(' '),
     );
