@@ -31,14 +31,15 @@ const allFaults: Readonly<Record<string, Fault>> = {
   ...{ ...faults, ...sickFaults, bystanders, reboot },
 };
 const namesWith = (protection: string): string[] => Object.keys(allFaults).map((name) => `${protection}/${name}`);
+// `remove-cut` ends the volume. `no-handler` loses no write beside a second volume or a database, which also refuse a stale host.
+const ownPairStories: readonly string[] = ['remove-cut', 'no-handler'];
 const titles: readonly string[] = [
   'set-up',
   ...(values['etcd-first'] ? [] : namesWith('strip')),
   ...namesWith('etcd'),
   ...Object.keys(lastingChanges),
   'postgresql',
-  // These need a pair of their own, without the second volume and the database, which also refuse a stale host.
-  ...['remove-cut', 'no-handler'].filter((name) => named.includes(name)),
+  ...ownPairStories.filter((name) => named.includes(name)),
 ];
 
 const selects = (word: string, title: string): boolean => word === title || title.split('/').includes(word);
@@ -47,6 +48,13 @@ const isChosen = (title: string): boolean =>
 
 if (!named.every((word) => titles.some((title) => selects(word, title))) || !/^[1-9]\d*$/.test(values.rounds)) {
   console.error(`--rounds takes a positive number, and the stories are: ${titles.join(', ')}.`);
+  process.exit(2);
+}
+
+if (named.length > 1 && named.some((word) => ownPairStories.includes(word))) {
+  console.error(
+    `Each of the stories ${ownPairStories.join(' and ')} needs a pair of its own. Name no other story with it.`,
+  );
   process.exit(2);
 }
 
