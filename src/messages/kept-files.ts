@@ -116,7 +116,7 @@ export const keptFileMessages = {
     what: '{path} is not copied, because on {node} {doubt}.',
     meaning: '[On {peer}, {peerDoubt}.]',
     advice:
-      'See the differences with "pairbeat files". Run "pairbeat files keep {peer} {path}" if the files of {peer} are right, or "pairbeat files keep {node} {path}" if those of {node} are.',
+      'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE {path}".[ "pairbeat files keep {source} {path}" repairs {node}.]',
     values: { doubt: doubts, peerDoubt: doubts },
   },
   'kept-files-untried': {

@@ -100,9 +100,11 @@ const doubtOf = ({ since }: Side): Doubt | 'unrecorded' | undefined =>
 export function directionOf(first: Side, second: Side): Direction {
   if (first.digest === second.digest) return { kind: 'equal' };
   const [one, other] = [withProposal(first, second), withProposal(second, first)];
-  const [doubt, peerDoubt] = [doubtOf(one), doubtOf(other)];
-  if (doubt !== undefined) return { kind: 'doubt', node: one.node, doubt, peerDoubt };
-  if (peerDoubt !== undefined) return { kind: 'doubt', node: other.node, doubt: peerDoubt };
+  const doubted = [one, other].filter((side) => doubtOf(side) !== undefined);
+  // The doubt about a patch must not hide that the other host has damaged files.
+  const named = doubted.find((side) => doubtOf(side) !== 'patched') ?? doubted[0];
+  if (named !== undefined)
+    return { kind: 'doubt', node: named.node, doubt: doubtOf(named)!, peerDoubt: doubtOf(named === one ? other : one) };
   for (const [sender, receiver] of [
     [one, other],
     [other, one],

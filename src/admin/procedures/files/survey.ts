@@ -126,7 +126,7 @@ function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefine
   const { node, doubt, peerDoubt } = direction;
   if (doubt === 'patched') return held('kept-files-untried', { node });
   const peer = copyFrom(path, sides, node).to.node;
-  return held('kept-files-doubt', { node, doubt, peer, ...(peerDoubt && { peerDoubt }) });
+  return held('kept-files-doubt', { node, doubt, peer, ...(peerDoubt ? { peerDoubt } : { source: peer }) });
 }
 
 export const isSingleFile = ({ entries }: Readable): boolean => entries[0]?.type === 'file';

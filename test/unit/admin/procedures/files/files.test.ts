@@ -20,7 +20,7 @@ import { refusalOf } from '../../../../../src/core/kept-files/refusals.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
 import { readSets, readTroubles, troubleFile } from '../../../../../src/io/kept-files/records.ts';
 import { TreeWriter } from '../../../../../src/io/kept-files/write-tree.ts';
-import { describeLine, describe as describeProblem } from '../../../../../src/messages/catalogue.ts';
+import { describeLine, describe as describeProblem, templateOf } from '../../../../../src/messages/catalogue.ts';
 import type { CheckContext, CheckResult } from '../../../../../src/readiness/check.ts';
 import { writeDataFolders } from '../../../../../src/readiness/data/record.ts';
 import { filesCheck, keptFileTest } from '../../../../../src/readiness/host/files-check.ts';
@@ -649,10 +649,11 @@ describe('the steps for other tasks', () => {
     expect(await step.perform(notes)).toMatchObject({ ok: true });
     expect(hosts.runs.warnings).toEqual([]);
     // A command of release 1.2.0 has a text and an exit code only for this code.
-    expect(await hosts.sync()).toEqual(['doubt unrecorded node1']);
+    expect(await hosts.sync()).toEqual(['doubt unrecorded node1 unrecorded']);
     const { what, meaning, advice } = describeProblem((await hosts.problemsOfSync())[0]!);
     expect(`${what} ${meaning}`).toMatch(/on node1 the record .* is missing.* On node2, the record .* is missing/);
-    expect(advice).toMatch(/if the files of node2 are right, .* if those of node1 are/);
+    expect(advice).toContain(`files keep NODE ${hosts.site}`);
+    expect(advice).not.toMatch(/node[12]/);
     hosts.answersLeft = 0;
     expect(await step.perform(notes)).toMatchObject({ ok: true });
     expect(hosts.runs.warnings).toMatchObject([
@@ -667,6 +668,17 @@ describe('the steps for other tasks', () => {
     expect(await text()).toMatch(/on node1 most of its files are gone[^.]*\.$/);
     shell('node2', 'rm -r ../state/files');
     expect(await text()).toMatch(/on node1 most of its files are gone.* On node2, the record .* is missing/);
+  });
+
+  it('word each doubt so briefly that the status shows the whole advice', () => {
+    const doubts = Object.keys(templateOf('kept-files-doubt')!.values!['doubt']!);
+    const common = { path: '/etc/postgresql/17/main/pg_hba.conf', node: 'web-prod-01', peer: 'web-prod-02' };
+    for (const doubt of doubts)
+      for (const other of [{ source: common.peer }, ...doubts.map((peerDoubt) => ({ peerDoubt }))]) {
+        const problem = { code: 'kept-files-doubt', fields: { ...common, doubt, ...other } };
+        const { text } = troubleOf({ paths: [], problem }, []);
+        expect(describeLine({ code: 'readiness-finding', fields: { text } })).toContain(text);
+      }
   });
 
   it('name the own problem of a path that a restore could not compare', async () => {

@@ -180,6 +180,19 @@ describe('a procedure', () => {
     expectBoth(first);
   });
 
+  it.each([
+    ['node1', 'node2'],
+    ['node2', 'node1'],
+  ] as const)('that has failed on %s does not hide that %s has lost its files', async (patched, wiped) => {
+    setMark(hosts.context(patched), 'patched');
+    hosts.write(patched, { 'site/new': 'untried' });
+    for (const name of Object.keys(first)) fs.rmSync(hosts.path(wiped, name));
+    expect(await hosts.sync()).toEqual([`doubt emptied ${wiped} patched`]);
+    const { text } = readTroubles(hosts.context('node1'))[0]!;
+    expect(text).toContain(`On ${patched}, it was changed during a "pairbeat patch"`);
+    expect(text).not.toMatch(/keep node/);
+  });
+
   it('that has patched both hosts leaves them equal, with the files that have served', async () => {
     for (const node of ['node1', 'node2'] as const) {
       setMark(hosts.context(node), 'patched');

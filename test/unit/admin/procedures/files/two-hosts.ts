@@ -136,7 +136,7 @@ export class TwoHosts {
   /** Does the same, and returns each problem as a few words. */
   async sync(): Promise<string[]> {
     return (await this.problemsOfSync()).map(({ code, fields }) =>
-      [code.replace('kept-files-', ''), fields['doubt'] ?? fields['reason'], fields['node']]
+      [code.replace('kept-files-', ''), fields['doubt'] ?? fields['reason'], fields['node'], fields['peerDoubt']]
         .filter((word) => word !== undefined)
         .join(' '),
     );
