@@ -10,12 +10,15 @@
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
 import { outcomeOf } from '../core/scheduler/explain/outcome.ts';
 import type { Decision } from '../core/scheduler/model.ts';
-import { roleKey } from './resource-keys.ts';
+import { isPromotedNow } from '../core/scheduler/resource-queries.ts';
+import { resourceKeyOf, roleKey } from './resource-keys.ts';
 
 interface Ban {
   readonly node: string;
-  readonly address: string;
+  readonly resource: string;
   readonly runsThere: boolean;
+  /** The host is fenced unless it hands over all its resources. */
+  readonly mustLeave?: boolean;
 }
 
 /** The limit on how often a list of bans is halved. Each split costs two runs of the scheduler. */
@@ -35,7 +38,7 @@ export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQu
 }
 
 /** Returns those of the bans that together stop nothing. `decideWith` runs the scheduler with some of them. */
-export function harmlessBans<Kind extends Pick<Ban, 'runsThere'>>(
+export function harmlessBans<Kind extends Ban>(
   proposed: readonly Kind[],
   decideWith: (bans: readonly Kind[]) => Decision,
 ): readonly Kind[] {
@@ -43,33 +46,58 @@ export function harmlessBans<Kind extends Pick<Ban, 'runsThere'>>(
   // a carrier on each node, those bans are then kept, and the group is not moved to a node that is no better.
   const bans = proposed.toSorted((left, right) => Number(left.runsThere) - Number(right.runsThere));
   if (bans.length === 0) return bans;
-  const withoutBans = runningCounts(decideWith([]));
-  const isHarmless = (tried: readonly Kind[]): boolean => {
-    const counts = runningCounts(decideWith(tried));
-    return [...withoutBans].every(([key, count]) => (counts.get(key) ?? 0) >= count);
+  const withoutBans = decideWith([]);
+  const countsBefore = runningCounts(withoutBans);
+  const stopsNothing = (decision: Decision): boolean => {
+    const counts = runningCounts(decision);
+    return [...countsBefore].every(([key, count]) => (counts.get(key) ?? 0) >= count);
   };
   let splitsLeft = splitsMax;
   // Halving keeps the number of scheduler runs small when hundreds of addresses share one cable.
-  const add = (kept: readonly Kind[], untried: readonly Kind[]): readonly Kind[] => {
-    if (isHarmless([...kept, ...untried])) return [...kept, ...untried];
+  const add = (kept: readonly Kind[], untried: readonly Kind[], isHarmless: typeof stopsNothing): readonly Kind[] => {
+    if (untried.length === 0 || isHarmless(decideWith([...kept, ...untried]))) return [...kept, ...untried];
     // A single harmful ban is dropped. Once the splits are used up, the whole list is dropped, which moves nothing.
     if (untried.length === 1 || --splitsLeft < 0) return kept;
     const half = Math.ceil(untried.length / 2);
-    return add(add(kept, untried.slice(0, half)), untried.slice(half));
+    return add(add(kept, untried.slice(0, half), isHarmless), untried.slice(half), isHarmless);
   };
-  return add([], bans);
+  const stopped = stoppedKeys(withoutBans);
+  const isForStopped = ({ resource, mustLeave }: Kind): boolean => stopped.has(resource) && mustLeave !== true;
+  const [forRunning, forStopped] = [bans.filter((ban) => !isForStopped(ban)), bans.filter(isForStopped)];
+  const kept = add([], forRunning, stopsNothing);
+  if (forStopped.length === 0) return kept;
+  // No client gains from a move for a resource that stays stopped, and an administrator may be working on its volume.
+  const moved = movedKeys(kept.length === 0 ? withoutBans : decideWith(kept));
+  return add(kept, forStopped, (tried) => stopsNothing(tried) && movedKeys(tried).every((key) => moved.includes(key)));
+}
+
+function stoppedKeys(decision: Decision): ReadonlySet<string> {
+  const stopped = decision.cluster.primitives.filter((primitive) => outcomeOf(decision, primitive).to === undefined);
+  return new Set(stopped.map(resourceKeyOf));
+}
+
+/** Returns the resources and promoted roles that leave a node in the transition. */
+function movedKeys(decision: Decision): readonly string[] {
+  return decision.cluster.primitives.flatMap((primitive) => {
+    const { from, to, promoted } = outcomeOf(decision, primitive);
+    const key = resourceKeyOf(primitive);
+    return [
+      ...(from.some((node) => node !== to) ? [key] : []),
+      ...(isPromotedNow(primitive) && !promoted ? [roleKey(key)] : []),
+    ];
+  });
 }
 
 function bansOf({ name, noCarrier = {}, resources }: CrmNode): Ban[] {
   return Object.keys(noCarrier)
     .filter((address) => noCarrier[address] === 'avoided')
-    .map((address) => ({ node: name, address, runsThere: (resources[address] ?? 'stopped') !== 'stopped' }));
+    .map((address) => ({ node: name, resource: address, runsThere: (resources[address] ?? 'stopped') !== 'stopped' }));
 }
 
 /** Returns the question in which exactly these bans are `avoided`, and all other addresses without a carrier `lost`. */
 function withOnly(question: CrmQuestion, bans: readonly Ban[]): CrmQuestion {
   const nodes = question.nodes.map((node): CrmNode => {
-    const banned = new Set(bans.filter((ban) => ban.node === node.name).map(({ address }) => address));
+    const banned = new Set(bans.filter((ban) => ban.node === node.name).map(({ resource }) => resource));
     const states = Object.keys(node.noCarrier ?? {}).map((address) => [
       address,
       banned.has(address) ? 'avoided' : 'lost',

@@ -21,6 +21,7 @@ interface Trouble {
   readonly resource: string;
   readonly runsThere: boolean;
   readonly shouldAvoid: boolean;
+  readonly mustLeave?: boolean;
   readonly cause: string;
 }
 
@@ -87,6 +88,7 @@ function troublesOf(
           resource: first.name,
           runsThere: runs,
           shouldAvoid: true,
+          mustLeave: placementAttributes.leave in node.attributes,
           cause: `on ${node.name}, ${sickness}`,
         },
       ];

@@ -1,7 +1,7 @@
 /** Tests that a volume stays on its host while an administrator has stopped its users, for example to run e2fsck. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { placementAttributes } from '../../../src/core/health/placement.ts';
-import type { CrmNode } from '../../../src/core/node/crm-plan.ts';
+import type { CrmNode, CrmPresence } from '../../../src/core/node/crm-plan.ts';
 import { outcomeOf } from '../../../src/core/scheduler/explain/outcome.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import { roleKey } from '../../../src/planner/resource-keys.ts';
@@ -11,40 +11,55 @@ import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 const meta = (name: string, value: string): string =>
   `<meta_attributes id="m-${name}"><nvpair id="p-${name}" name="${name}" value="${value}"/></meta_attributes>`;
 const address = '<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/>';
-const withVolume =
-  '<rsc_colocation id="c" score="INFINITY" rsc="site" with-rsc="disk-clone" with-rsc-role="Promoted"/>';
+const colocation = (id: string, primary: string, more = ''): string =>
+  `<rsc_colocation id="c-${id}" score="INFINITY" rsc="${id}" with-rsc="${primary}" ${more}/>`;
+const withVolume = colocation('site', 'disk-clone', 'with-rsc-role="Promoted"');
 
-/** The group runs nowhere, and node1 has the volume. */
-function promotedNode(targetRole: string, trouble: Partial<CrmNode>): string | undefined {
+interface Pair {
+  readonly targetRole?: string;
+  readonly node1?: Partial<CrmNode>;
+  readonly node2?: Partial<CrmNode>;
+  readonly constraints?: string;
+}
+
+/** The group runs nowhere, and node1 has the volume. Only a constraint ties `shop` to the group. */
+function promotedNode({ targetRole = 'Stopped', node1, node2, constraints = '' }: Pair): string | undefined {
   const group = `<group id="site">${meta('target-role', targetRole)}${address}${dummy('app')}</group>`;
   const volume = `<clone id="disk-clone">${meta('promotable', 'true')}${dummy('disk')}</clone>`;
-  const resources = { vip: 'stopped', app: 'stopped', disk: 'running' } as const;
-  const nodes = [
+  const nodeOf = (name: string, role: CrmPresence, score: string, trouble: Partial<CrmNode> = {}): CrmNode =>
     node(
-      'node1',
-      { ...resources, [roleKey('disk')]: 'running' },
-      { ...trouble, attributes: { 'master-disk': '2000', ...trouble.attributes } },
-    ),
-    node(
-      'node2',
-      { ...resources, [roleKey('disk')]: 'stopped' },
-      { attributes: { 'master-disk': '1000', ...published({}) } },
-    ),
-  ];
-  const decision = new PlanService(cibOf(group + volume, {}, withVolume), environment).decide(ask(...nodes), nowS);
+      name,
+      { vip: 'stopped', app: 'stopped', shop: 'stopped', disk: 'running', [roleKey('disk')]: role },
+      { ...trouble, attributes: { 'master-disk': score, ...published({}), ...trouble.attributes } },
+    );
+  const question = ask(nodeOf('node1', 'running', '2000', node1), nodeOf('node2', 'stopped', '1000', node2));
+  const cib = cibOf(group + volume + dummy('shop'), {}, withVolume + constraints);
+  const decision = new PlanService(cib, environment).decide(question, nowS);
   return decision.cluster.primitives.map((one) => outcomeOf(decision, one)).find(({ promoted }) => promoted)?.to?.name;
 }
 
-it.each<[string, Partial<CrmNode>]>([
+describe.each<[string, Partial<CrmNode>]>([
   ['has just been sick', { attributes: { [placementAttributes.hold]: 'a sickness has only just ended' } }],
   ['is sick, but need not hand over', { attributes: { [placementAttributes.avoid]: 'systemd is silent' } }],
   ['has a failing check', { attributes: published({ state: 'failing' }) }],
   ['has lost a carrier', { noCarrier: { vip: 'avoided' } }],
-])('moves the volume off a host that %s only when its users are to start', (_, trouble) => {
-  expect(promotedNode('Stopped', trouble)).toBe('node1');
-  expect(promotedNode('Started', trouble)).toBe('node2');
+])('a host that %s', (_, trouble) => {
+  it('keeps the volume until its users are to start', () => {
+    expect(promotedNode({ node1: trouble })).toBe('node1');
+    expect(promotedNode({ node1: trouble, targetRole: 'Started' })).toBe('node2');
+  });
+
+  it('keeps the volume if a service beside the stopped group cannot start either', () => {
+    expect(promotedNode({ node1: trouble, constraints: colocation('shop', 'vip') })).toBe('node1');
+  });
+
+  it('does not get the volume of a stopped group that prefers it', () => {
+    const constraints = '<rsc_location id="l" rsc="site" node="node2" score="INFINITY"/>';
+    expect(promotedNode({ constraints })).toBe('node2');
+    expect(promotedNode({ constraints, node2: trouble })).toBe('node1');
+  });
 });
 
 it('moves the volume of a stopped group off a host that would otherwise be fenced', () => {
-  expect(promotedNode('Stopped', { attributes: { [placementAttributes.leave]: 'a disk has failed' } })).toBe('node2');
+  expect(promotedNode({ node1: { attributes: { [placementAttributes.leave]: 'a disk has failed' } } })).toBe('node2');
 });

@@ -14,7 +14,7 @@ import { checkBanAttribute } from '../cluster-state/checks.ts';
 import { pinReason } from '../cluster-state/pins.ts';
 import { agentPromotionScore } from '../cluster-state/promotion-score.ts';
 import { append } from '../collections.ts';
-import { type ClusterState, type Node, type Primitive, type Reason, type Resource, stopped } from '../model.ts';
+import type { ClusterState, Node, Primitive, Reason, Resource } from '../model.ts';
 import { enclosingClone, primitivesOf, withParents } from '../resource-queries.ts';
 import { haltReason } from './restrictions.ts';
 import { addNodeScores, isEligible, ScoreTable } from './score-table.ts';
@@ -68,22 +68,14 @@ function addLockAndCarrierBans(primitive: Primitive, cluster: ClusterState, tabl
   for (const [nodeIndex, node] of table.nodes.entries()) {
     if (lockedTo !== undefined && lockedTo !== node)
       table.ban(primitive, nodeIndex, { rule: 'shutdown-lock', by: lockedTo.name });
-    if (!mayBeKeptOff(primitive, node)) continue;
     // `avoided`: the address's network device has lost its carrier there, and another node can take the address.
-    if (noCarrierOf(primitive, node) === 'avoided')
+    if (noCarrierOf(primitive, node) === 'avoided' && primitive.options.unmanaged === undefined)
       table.ban(primitive, nodeIndex, { rule: 'no-carrier', by: node.name });
     const cause = node.attributes.get(checkBanAttribute(primitive.id));
-    if (cause !== undefined && !isHoldOverruled(cluster, node, cause))
+    if (cause !== undefined && primitive.options.unmanaged === undefined && !isHoldOverruled(cluster, node, cause))
       table.ban(primitive, nodeIndex, { rule: 'check', by: node.name, fields: { cause } });
   }
 }
-
-/**
- * The ban of a stopped resource would only move what it depends on, such as a volume on which an administrator works.
- * A host that must hand its resources over is fenced if that stays.
- */
-const mayBeKeptOff = ({ options }: Primitive, { attributes }: Node): boolean =>
-  options.unmanaged === undefined && (options.targetRole !== stopped || attributes.has(placementAttributes.leave));
 
 /** An administrator who moves a resource to a host that was sick need not wait for the end of its hold. */
 function isHoldOverruled({ locations }: ClusterState, node: Node, cause: string): boolean {
