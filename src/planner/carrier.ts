@@ -47,28 +47,40 @@ export function harmlessBans<Kind extends Ban>(
   const bans = proposed.toSorted((left, right) => Number(left.runsThere) - Number(right.runsThere));
   if (bans.length === 0) return bans;
   const withoutBans = decideWith([]);
-  const countsBefore = runningCounts(withoutBans);
-  const stopsNothing = (decision: Decision): boolean => {
-    const counts = runningCounts(decision);
-    return [...countsBefore].every(([key, count]) => (counts.get(key) ?? 0) >= count);
-  };
+  const isHarmless = (tried: readonly Kind[]): boolean => runsAsMuch(decideWith(tried), withoutBans);
   let splitsLeft = splitsMax;
   // Halving keeps the number of scheduler runs small when hundreds of addresses share one cable.
-  const add = (kept: readonly Kind[], untried: readonly Kind[], isHarmless: typeof stopsNothing): readonly Kind[] => {
-    if (untried.length === 0 || isHarmless(decideWith([...kept, ...untried]))) return [...kept, ...untried];
+  const add = (kept: readonly Kind[], untried: readonly Kind[]): readonly Kind[] => {
+    if (isHarmless([...kept, ...untried])) return [...kept, ...untried];
     // A single harmful ban is dropped. Once the splits are used up, the whole list is dropped, which moves nothing.
     if (untried.length === 1 || --splitsLeft < 0) return kept;
     const half = Math.ceil(untried.length / 2);
-    return add(add(kept, untried.slice(0, half), isHarmless), untried.slice(half), isHarmless);
+    return add(add(kept, untried.slice(0, half)), untried.slice(half));
   };
-  const stopped = stoppedKeys(withoutBans);
-  const isForStopped = ({ resource, mustLeave }: Kind): boolean => stopped.has(resource) && mustLeave !== true;
-  const [forRunning, forStopped] = [bans.filter((ban) => !isForStopped(ban)), bans.filter(isForStopped)];
-  const kept = add([], forRunning, stopsNothing);
-  if (forStopped.length === 0) return kept;
-  // No client gains from a move for a resource that stays stopped, and an administrator may be working on its volume.
-  const moved = movedKeys(kept.length === 0 ? withoutBans : decideWith(kept));
-  return add(kept, forStopped, (tried) => stopsNothing(tried) && movedKeys(tried).every((key) => moved.includes(key)));
+  const [kept, stopped] = [add([], bans), stoppedKeys(withoutBans)];
+  return kept.some(({ resource }) => stopped.has(resource)) ? withoutNeedlessMoves(kept, decideWith) : kept;
+}
+
+/**
+ * Drops the bans of resources that stay stopped, if that only saves moves. No client gains from such a move, and an
+ * administrator who has stopped a group may be working on its volume.
+ */
+function withoutNeedlessMoves<Kind extends Ban>(
+  bans: readonly Kind[],
+  decideWith: (bans: readonly Kind[]) => Decision,
+): readonly Kind[] {
+  const withAll = decideWith(bans);
+  const stopped = stoppedKeys(withAll);
+  const needed = bans.filter(({ resource, mustLeave }) => mustLeave === true || !stopped.has(resource));
+  const withNeeded = decideWith(needed);
+  const [moved, stillMoved] = [movedKeys(withAll), movedKeys(withNeeded)];
+  const savesMoves = stillMoved.length < moved.length && stillMoved.every((key) => moved.includes(key));
+  return savesMoves && runsAsMuch(withNeeded, withAll) ? needed : bans;
+}
+
+function runsAsMuch(decision: Decision, other: Decision): boolean {
+  const counts = runningCounts(decision);
+  return [...runningCounts(other)].every(([key, count]) => (counts.get(key) ?? 0) >= count);
 }
 
 function stoppedKeys(decision: Decision): ReadonlySet<string> {

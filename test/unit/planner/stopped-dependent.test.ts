@@ -13,7 +13,7 @@ const meta = (name: string, value: string): string =>
 const address = '<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/>';
 const colocation = (id: string, primary: string, more = ''): string =>
   `<rsc_colocation id="c-${id}" score="INFINITY" rsc="${id}" with-rsc="${primary}" ${more}/>`;
-const withVolume = colocation('site', 'disk-clone', 'with-rsc-role="Promoted"');
+const withVolume = (id: string): string => colocation(id, 'disk-clone', 'with-rsc-role="Promoted"');
 
 interface Pair {
   readonly targetRole?: string;
@@ -33,13 +33,15 @@ function promotedNode({ targetRole = 'Stopped', node1, node2, constraints = '' }
       { ...trouble, attributes: { 'master-disk': score, ...published({}), ...trouble.attributes } },
     );
   const question = ask(nodeOf('node1', 'running', '2000', node1), nodeOf('node2', 'stopped', '1000', node2));
-  const cib = cibOf(group + volume + dummy('shop'), {}, withVolume + constraints);
+  const cib = cibOf(group + volume + dummy('shop'), {}, withVolume('site') + constraints);
   const decision = new PlanService(cib, environment).decide(question, nowS);
   return decision.cluster.primitives.map((one) => outcomeOf(decision, one)).find(({ promoted }) => promoted)?.to?.name;
 }
 
+const wasSick = { attributes: { [placementAttributes.hold]: 'a sickness has only just ended' } };
+
 describe.each<[string, Partial<CrmNode>]>([
-  ['has just been sick', { attributes: { [placementAttributes.hold]: 'a sickness has only just ended' } }],
+  ['has just been sick', wasSick],
   ['is sick, but need not hand over', { attributes: { [placementAttributes.avoid]: 'systemd is silent' } }],
   ['has a failing check', { attributes: published({ state: 'failing' }) }],
   ['has lost a carrier', { noCarrier: { vip: 'avoided' } }],
@@ -58,6 +60,12 @@ describe.each<[string, Partial<CrmNode>]>([
     expect(promotedNode({ constraints })).toBe('node2');
     expect(promotedNode({ constraints, node2: trouble })).toBe('node1');
   });
+});
+
+it('moves the volume for another service, although the stopped group is banned from the healthy host', () => {
+  const constraints = `${withVolume('shop')}<rsc_location id="l" rsc="site" node="node2" score="-INFINITY"/>`;
+  expect(promotedNode({ constraints })).toBe('node1');
+  expect(promotedNode({ constraints, node1: wasSick })).toBe('node2');
 });
 
 it('moves the volume of a stopped group off a host that would otherwise be fenced', () => {
