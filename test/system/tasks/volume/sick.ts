@@ -94,7 +94,9 @@ const checkFileSystem: Fault = async (pair, roles) => {
   const code = new InitPage('configure/volume.md', 'Check its file system').code('crm -w resource stop');
   // As at a prompt, the commands go on after e2fsck has reported its corrections with the exit code 1.
   await primary.must(['sh', '-c', code.replaceAll('/srv/uploads', folder).replace('e2fsck -f', '$& -y')]);
-  assert.equal(await errorsOn(primary), 0);
+  // If that host has just been sick, the services start on its peer.
+  await pair.serves();
+  assert.equal(await errorsOn((await pair.recovers()).primary), 0);
 };
 
 const bothStall: Fault = (pair, roles) =>
