@@ -17,6 +17,12 @@ const limitMs = ({ kind }: Symptom): number => (kind === 'failedDisk' || kind ==
 export const firstHoldMs: number = 45_000;
 export const relapseMs: number = 600_000;
 
+/** Returns the course without the rest of its long hold, if the host has been well for the time of a first hold. */
+export function withoutLongHold({ sickness, last }: Course, nowMs: number): Course | undefined {
+  if (sickness?.stage !== 'recovering' || last?.holdMs !== relapseMs) return undefined;
+  return nowMs < last.atMs + firstHoldMs ? undefined : { last: { ...last, holdMs: firstHoldMs } };
+}
+
 export function nextCourse({ sickness, last }: Course, observed: readonly Observed[], nowMs: number): Course {
   const rank = ({ symptom }: Observed): number => symptomKinds.indexOf(symptom.kind);
   const sorted = observed.toSorted((left, right) => rank(left) - rank(right));

@@ -69,7 +69,9 @@ export class HostWatch {
 
   #examine(): void {
     const observed = this.#loops.flatMap((loop) => loop.observed ?? []);
-    this.#course = nextCourse(this.#course, observed, this.#parts.clock.nowUs() / 1000);
+    const { clock, engine } = this.#parts;
+    const nowMs = clock.nowUs() / 1000;
+    this.#course = this.#relief.endHoldIfNeeded(nextCourse(this.#course, observed, nowMs), engine.node, nowMs);
     const { sickness } = this.#course;
     this.#publish(sicknessAttribute, sickness && JSON.stringify(sickness));
   }

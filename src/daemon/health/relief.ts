@@ -4,14 +4,16 @@
  */
 import { traitsOf } from '../../core/agent-kit/traits.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { firstHoldMs, relapseMs } from '../../core/health/course.ts';
+import { type Course, firstHoldMs, relapseMs, withoutLongHold } from '../../core/health/course.ts';
 import { actionableSymptom } from '../../core/health/placement.ts';
 import {
+  type HostAttributes,
   isHealthFailoverOn,
   type Relief,
   reliefAttribute,
   type Sickness,
   type Symptom,
+  sicknessAttribute,
   sicknessOf,
 } from '../../core/health/report.ts';
 import { canFenceLivePeer } from '../../core/node/fencing/sick-peer.ts';
@@ -43,6 +45,7 @@ export class ReliefDecision {
   #movingSinceMs: number | undefined;
   /** When this host last took over from one that had no memory or processes left. */
   #exhaustedMs = Number.NEGATIVE_INFINITY;
+  #holdEndedMs = Number.NEGATIVE_INFINITY;
 
   constructor(modelOf: (node: NodeState) => ClusterModel | undefined) {
     this.#modelOf = modelOf;
@@ -51,6 +54,22 @@ export class ReliefDecision {
   /** A service that has exhausted one host after the other would do so again after each move. */
   hasFollowedService(symptom: Symptom, nowMs: number): boolean {
     return isExhaustion(symptom) && nowMs < this.#exhaustedMs + relapseMs;
+  }
+
+  /**
+   * The long hold after a relapse would keep the services of a sick peer down, so it ends for them. That happens once in its
+   * time, because a service that makes each host sick would otherwise move for ever.
+   */
+  endHoldIfNeeded(course: Course, node: NodeState, nowMs: number): Course {
+    const ended = withoutLongHold(course, nowMs);
+    if (ended === undefined || nowMs < this.#holdEndedMs + relapseMs) return course;
+    const symptom = peerSymptomOf(
+      node,
+      new Map([...node.attributes.hidden].filter(([name]) => name !== sicknessAttribute)),
+    );
+    if (symptom === undefined || !node.groups.some((group) => mustLeave(node, group, symptom))) return course;
+    this.#holdEndedMs = nowMs;
+    return ended;
   }
 
   update(node: NodeState, nowMs: number): Relief | undefined {
@@ -69,8 +88,8 @@ export class ReliefDecision {
   }
 
   #decide(node: NodeState, nowMs: number): Relief | undefined {
-    const { hidden, peerHidden } = node.attributes;
-    const symptom = peerHidden.get(reliefAttribute) === 'stay' ? undefined : actionableSymptom(peerHidden, hidden);
+    const { hidden } = node.attributes;
+    const symptom = peerSymptomOf(node, hidden);
     const stuck = symptom === undefined ? [] : node.groups.filter((group) => mustLeave(node, group, symptom));
     const isWell = this.#isWell(sicknessOf(hidden), nowMs) && stuck.length > 0;
     this.#wellSinceMs = isWell ? (this.#wellSinceMs ?? nowMs) : undefined;
@@ -113,6 +132,9 @@ export class ReliefDecision {
     return stuck.some(({ key }) => gained.includes(instanceOf(key)));
   }
 }
+
+const peerSymptomOf = ({ attributes: { peerHidden } }: NodeState, own: HostAttributes): Symptom | undefined =>
+  peerHidden.get(reliefAttribute) === 'stay' ? undefined : actionableSymptom(peerHidden, own);
 
 const isExhaustion = ({ kind }: Symptom): boolean => kind === 'memory' || kind === 'processes';
 

@@ -129,6 +129,49 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
   );
 
   it.each([
+    ['failedDisk', 'none', moved],
+    ['hungDisk', 'device', fenced],
+  ] as const)('takes over from a peer with %s 45 s after its own relapse has ended', (kind, how, expected) =>
+    withPair(how, async (pair) => {
+      await endure(pair, 'node2', 'failedDisk', 30);
+      await endure(pair, 'node2', undefined, 60);
+      await endure(pair, 'node2', 'failedDisk', 30);
+      await endure(pair, 'node2', undefined, 1);
+      expect(await endure(pair, 'node1', kind, 40)).toBe(untouched);
+      expect(await endure(pair, 'node1', kind, 30)).toBe(expected);
+    }),
+  );
+
+  it.each([
+    ['a sickness of the peer that ends within the first 45 s', 5, 'failedDisk', 18],
+    ['a silent systemd on the peer', 60, 'systemd', 40],
+  ] as const)('keeps the hold after a relapse in spite of %s', (_, wellSeconds, kind, seconds) =>
+    withPair('device', async (pair) => {
+      await endure(pair, 'node1', 'failedDisk', 30);
+      await endure(pair, 'node1', undefined, 60);
+      await endure(pair, 'node1', 'failedDisk', 30);
+      await endure(pair, 'node1', undefined, wellSeconds);
+      await endure(pair, 'node2', kind, seconds);
+      expect(await endure(pair, 'node2', undefined, 120)).toBe(moved);
+    }),
+  );
+
+  it('stops moving a service whose disk fails on each host in turn', () =>
+    withPair(
+      'none',
+      async (pair) => {
+        const places = ['node1'];
+        await pair.within(600_000, () => {
+          for (const node of nodeNames) probeOf(pair, node).kind = holders(pair) === node ? 'failedDisk' : undefined;
+          if (holders(pair) !== '' && holders(pair) !== places.at(-1)) places.push(holders(pair));
+          return false;
+        });
+        expect(places).toEqual(['node1', 'node2', 'node1', 'node2', 'node1', 'node2']);
+      },
+      false,
+    ));
+
+  it.each([
     ['hangs', 'device', fenced],
     ['fails', 'device', fenced],
     ['hangs', 'none', untouched],
