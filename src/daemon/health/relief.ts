@@ -7,7 +7,6 @@ import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { type Course, firstHoldMs, relapseMs, withoutLongHold } from '../../core/health/course.ts';
 import { actionableSymptom } from '../../core/health/placement.ts';
 import {
-  type HostAttributes,
   isHealthFailoverOn,
   type Relief,
   reliefAttribute,
@@ -62,12 +61,8 @@ export class ReliefDecision {
    */
   endHoldIfNeeded(course: Course, node: NodeState, nowMs: number): Course {
     const ended = withoutLongHold(course, nowMs);
-    if (ended === undefined || nowMs < this.#holdEndedMs + relapseMs) return course;
-    const symptom = peerSymptomOf(
-      node,
-      new Map([...node.attributes.hidden].filter(([name]) => name !== sicknessAttribute)),
-    );
-    if (symptom === undefined || !node.groups.some((group) => mustLeave(node, group, symptom))) return course;
+    if (ended === undefined || nowMs < Math.max(this.#waitsUntilMs, this.#holdEndedMs + relapseMs)) return course;
+    if (!this.#couldRelieve(asIfWell(node))) return course;
     this.#holdEndedMs = nowMs;
     return ended;
   }
@@ -89,7 +84,7 @@ export class ReliefDecision {
 
   #decide(node: NodeState, nowMs: number): Relief | undefined {
     const { hidden } = node.attributes;
-    const symptom = peerSymptomOf(node, hidden);
+    const symptom = peerSymptomOf(node);
     const stuck = symptom === undefined ? [] : node.groups.filter((group) => mustLeave(node, group, symptom));
     const isWell = this.#isWell(sicknessOf(hidden), nowMs) && stuck.length > 0;
     this.#wellSinceMs = isWell ? (this.#wellSinceMs ?? nowMs) : undefined;
@@ -105,19 +100,23 @@ export class ReliefDecision {
     }
     if (isExhaustion(symptom)) this.#exhaustedMs = nowMs;
     const canFence = canFenceLivePeer(node);
-    const mayStop =
-      symptom.kind === 'failedDisk' ||
-      stuck.every(({ configuration }) => configuration.resources.every(isAddress)) ||
-      (!canFence && (symptom.kind === 'hungDisk' || symptom.kind === 'memory'));
-    if (!mayStop && this.#movingSinceMs === undefined) return canFence ? 'fence' : undefined;
+    if (!mayStop(symptom, stuck, canFence) && this.#movingSinceMs === undefined) return canFence ? 'fence' : undefined;
     this.#movingSinceMs ??= nowMs;
     return canFence && nowMs - this.#movingSinceMs >= stopMs ? 'move fence' : 'move';
   }
 
   #isWell(own: Sickness | undefined, nowMs: number): boolean {
     if (nowMs - (this.#suspectSinceMs ?? nowMs) >= longStallMs) this.#waitsUntilMs = nowMs + firstHoldMs;
-    this.#suspectSinceMs = own?.stage === 'suspect' ? (this.#suspectSinceMs ?? nowMs) : undefined;
+    const isStalled = own?.stage === 'suspect' || own?.stage === 'relapsing';
+    this.#suspectSinceMs = isStalled ? (this.#suspectSinceMs ?? nowMs) : undefined;
     return own === undefined && nowMs >= this.#waitsUntilMs;
+  }
+
+  #couldRelieve(node: NodeState): boolean {
+    const symptom = peerSymptomOf(node);
+    if (symptom === undefined) return false;
+    const stuck = node.groups.filter((group) => mustLeave(node, group, symptom));
+    return (canFenceLivePeer(node) || mayStop(symptom, stuck, false)) && this.#wouldServeAny(node, stuck);
   }
 
   #wouldServeAny(node: NodeState, stuck: readonly GroupState[]): boolean {
@@ -133,8 +132,18 @@ export class ReliefDecision {
   }
 }
 
-const peerSymptomOf = ({ attributes: { peerHidden } }: NodeState, own: HostAttributes): Symptom | undefined =>
-  peerHidden.get(reliefAttribute) === 'stay' ? undefined : actionableSymptom(peerHidden, own);
+const peerSymptomOf = ({ attributes: { hidden, peerHidden } }: NodeState): Symptom | undefined =>
+  peerHidden.get(reliefAttribute) === 'stay' ? undefined : actionableSymptom(peerHidden, hidden);
+
+const mayStop = ({ kind }: Symptom, stuck: readonly GroupState[], canFence: boolean): boolean =>
+  kind === 'failedDisk' ||
+  stuck.every(({ configuration }) => configuration.resources.every(isAddress)) ||
+  (!canFence && (kind === 'hungDisk' || kind === 'memory'));
+
+function asIfWell(node: NodeState): NodeState {
+  const hidden = new Map([...node.attributes.hidden].filter(([name]) => name !== sicknessAttribute));
+  return { ...node, attributes: { ...node.attributes, hidden } };
+}
 
 const isExhaustion = ({ kind }: Symptom): boolean => kind === 'memory' || kind === 'processes';
 

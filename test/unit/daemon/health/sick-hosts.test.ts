@@ -38,6 +38,13 @@ async function endure(pair: VirtualPair, node: Name, kind: Symptom['kind'] | und
   return outcome(pair);
 }
 
+async function relapse(pair: VirtualPair, node: Name, wellSeconds: number): Promise<void> {
+  await endure(pair, node, 'failedDisk', 30);
+  await endure(pair, node, undefined, 60);
+  await endure(pair, node, 'failedDisk', 30);
+  await endure(pair, node, undefined, wellSeconds);
+}
+
 const statusOn = async (pair: VirtualPair, node: Name): Promise<StatusReport> =>
   JSON.parse((await pairbeat(pair, node, 'status', '--json')).out);
 
@@ -133,10 +140,7 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     ['hungDisk', 'device', fenced],
   ] as const)('takes over from a peer with %s 45 s after its own relapse has ended', (kind, how, expected) =>
     withPair(how, async (pair) => {
-      await endure(pair, 'node2', 'failedDisk', 30);
-      await endure(pair, 'node2', undefined, 60);
-      await endure(pair, 'node2', 'failedDisk', 30);
-      await endure(pair, 'node2', undefined, 1);
+      await relapse(pair, 'node2', 1);
       expect(await endure(pair, 'node1', kind, 40)).toBe(untouched);
       expect(await endure(pair, 'node1', kind, 30)).toBe(expected);
     }),
@@ -147,14 +151,37 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     ['a silent systemd on the peer', 60, 'systemd', 40],
   ] as const)('keeps the hold after a relapse in spite of %s', (_, wellSeconds, kind, seconds) =>
     withPair('device', async (pair) => {
-      await endure(pair, 'node1', 'failedDisk', 30);
-      await endure(pair, 'node1', undefined, 60);
-      await endure(pair, 'node1', 'failedDisk', 30);
-      await endure(pair, 'node1', undefined, wellSeconds);
+      await relapse(pair, 'node1', wellSeconds);
       await endure(pair, 'node2', kind, seconds);
       expect(await endure(pair, 'node2', undefined, 120)).toBe(moved);
     }),
   );
+
+  it('keeps the hold after a relapse if the sick peer can neither stop its services nor be fenced', () =>
+    withPair('none', async (pair) => {
+      await relapse(pair, 'node1', 60);
+      expect(await endure(pair, 'node2', 'processes', 30)).toBe(moved);
+      expect(await endure(pair, 'node2', undefined, 60)).toBe(moved);
+    }));
+
+  it('keeps the hold after a relapse if the peer is frozen in maintenance mode', () =>
+    withPair('device', async (pair) => {
+      await relapse(pair, 'node1', 60);
+      await must(pair, 'maintenance', 'on');
+      await endure(pair, 'node2', 'hungDisk', 30);
+      await endure(pair, 'node2', undefined, 10);
+      await must(pair, 'maintenance', 'off');
+      expect(await endure(pair, 'node2', undefined, 60)).toBe(moved);
+    }));
+
+  it('waits 45 s after a stall that it shared with the peer during its hold', () =>
+    withPair('device', async (pair) => {
+      await relapse(pair, 'node2', 60);
+      await endure(pair, 'node1', 'hungDisk', 6);
+      await endure(pair, 'node2', 'hungDisk', 18);
+      expect(await endure(pair, 'node2', undefined, 40)).toBe(untouched);
+      expect(await endure(pair, 'node2', undefined, 25)).toBe(fenced);
+    }));
 
   it('stops moving a service whose disk fails on each host in turn', () =>
     withPair(
