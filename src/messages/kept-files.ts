@@ -113,10 +113,9 @@ export const keptFileMessages = {
     advice: 'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE".',
   },
   'kept-files-doubt': {
-    what: '{path} is not copied, because on {node} {doubt}.',
-    meaning: '[On {peer}, {peerDoubt}.]',
+    what: '{path} is not copied, because on {node} {doubt}[. On {peer}, {peerDoubt}].',
     advice:
-      'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE {path}".[ "pairbeat files keep {source} {path}" repairs {node}.]',
+      'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE {path}"[. "pairbeat files keep {source} {path}" repairs {node}].',
     values: { doubt: doubts, peerDoubt: doubts },
   },
   'kept-files-untried': {
