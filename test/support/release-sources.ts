@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path';
 import { projectRoot } from './project-root.ts';
 
-/** The commit of release 1.2.0. */
-export const previousRelease: string = '0b2f1d6a';
+/** The commit of release 1.3.0. */
+export const previousRelease: string = '996b05247';
 /** The commit of release 1.1.0, the last one without fencing intents, the witness's fallback and guarded units. */
 export const secondStableRelease: string = '17060b89';
 /** The commit of release 1.0.0. */

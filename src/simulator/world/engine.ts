@@ -51,7 +51,8 @@ export function createEngine(machine: Machine, generation: number): Engine {
   return { transport, node, lease: createLease() };
 }
 
-const isAnnouncedPhysical = ({ isPhysical, version }: Machine): boolean => isPhysical && version === 'present';
+const isAnnouncedPhysical = ({ isPhysical, version }: Machine): boolean =>
+  isPhysical && (version === 'present' || version === 'previous');
 
 /**
  * Builds the resource list of crm mode, in which each group is one resource. `call` names the agent and parameters with

@@ -177,9 +177,14 @@ describe.each(modes)('in %s mode', (mode) => {
       pair.expectTakeover(5);
     });
 
-    it('the wait applies if it runs the previous release', (context) => {
+    it('the takeover does not wait if it runs the previous release', (context) => {
       skipWithoutEarlierCores(context);
-      const pair = pulled({ versions: ['previous', 'present'] });
+      pulled({ versions: ['previous', 'present'] }).expectTakeover(12);
+    });
+
+    it('the wait applies if it runs release 1.1.0', (context) => {
+      skipWithoutEarlierCores(context);
+      const pair = pulled({ versions: ['1.1.0', 'present'] });
       expect(pair.pass(40).servers).toEqual([]);
       pair.expectTakeover(10);
     });

@@ -125,7 +125,7 @@ const mutants: readonly Mutant[] = [
     test: 'test/unit/core/node/fencing/self-reset.test.ts',
   },
   {
-    name: 'an order waits for the answer of the previous release',
+    name: 'an order waits for the answer of release 1.1.0',
     file: `${folder}/intent-report.ts`,
     find: '.includes(intentCapability) !== true',
     replace: '.length === 0',
