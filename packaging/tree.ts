@@ -87,6 +87,7 @@ function arrangeProduct({ tree, product, documentation }: Staging, arch: string)
   rmSync(join(natives, `koffi-linux-${arch}`, `musl_${arch}`), { recursive: true, force: true });
   mkdirSync(join(tree, 'etc/ha.d/resource.d'), { recursive: true });
   for (const [file, path] of Object.entries(firewallFiles)) cpSync(join(product, file), join(tree, path));
+  cpSync(join(product, 'systemd/sleep.conf'), join(tree, 'usr/lib/systemd/system/sleep.target.d/pairbeat.conf'));
 }
 
 export const anyNode: string = '#!/usr/bin/env node';

@@ -3,7 +3,11 @@
  * installation filled in.
  */
 import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Result } from '../../core/base/result.ts';
+import { makeDirectoryDurably } from '../../durable/files.ts';
 import { productFile } from '../../io/system/product-files.ts';
+import { replaceFile } from '../replace-file.ts';
 
 /**
  * The unit names the Node.js executable by its path. systemd's PATH lacks directories such as nvm's, and another
@@ -20,6 +24,15 @@ export function unitFile(name: 'heartbeat' | 'pairbeat-serve' | 'pairbeat-web'):
       [node, productFile(`dist/bin/${program}.js`)].map(escaped).join(' '),
     )
     .replaceAll('/usr/local/lib/node_modules/pairbeat/', productFile(''));
+}
+
+/** The drop-in that keeps the host from sleeping. The packages contain it, and any other installation gets it with its unit. */
+export const sleepDropIn = 'sleep.target.d/pairbeat.conf';
+export const sleepDropInText = (): string => readFileSync(productFile('systemd/sleep.conf'), 'utf8');
+
+export function writeSleepDropIn(unitDir: string): Result<void> {
+  makeDirectoryDurably(dirname(join(unitDir, sleepDropIn)), 0o755);
+  return replaceFile(join(unitDir, sleepDropIn), sleepDropInText(), 0o644);
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Directories } from '../../../protocol/directories.ts';
 import { judgeData } from '../../../readiness/data/record.ts';
 import { readRehearsal, writeRehearsal } from '../../../readiness/rehearsal/record.ts';
 import type { Argv, FirewallBlock } from '../../firewall.ts';
-import { unitFile } from '../../local/unit-file.ts';
+import { sleepDropIn, sleepDropInText, unitFile } from '../../local/unit-file.ts';
 import { guardChanges } from '../../local/unit-guard/guard-files.ts';
 import { replaceFile } from '../../replace-file.ts';
 import { stopEarlierContainers, undoUnit, unitNameOf, writeUnit } from './compose-unit.ts';
@@ -132,6 +132,7 @@ export class HostChanges {
     const settings = [...file(haDir, 'haresources', files.haresources), ...file(haDir, 'ha.cf', files['ha.cf'])];
     const all = [
       ...file(unitDir, daemonUnit, unit),
+      ...file(unitDir, sleepDropIn, unit && sleepDropInText()),
       ...file(haDir, 'authkeys', files.authkeys, 0o600),
       ...file(this.#cibDir, 'cib.xml', files['cib.xml'], 0o600),
       ...settings,

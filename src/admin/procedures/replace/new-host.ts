@@ -10,7 +10,7 @@ import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../du
 import { readIdentity } from '../../../io/files/node-identity.ts';
 import { type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
 import type { Incoming } from '../../firewall-rules.ts';
-import { unitFile } from '../../local/unit-file.ts';
+import { unitFile, writeSleepDropIn } from '../../local/unit-file.ts';
 import { prepareWatchdog } from '../add-witness/prepare-watchdog.ts';
 import { stopEarlierContainers, unitNameOf, writeUnit } from '../init/compose-unit.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
@@ -140,7 +140,11 @@ export function newHostSteps(context: NodeContext, run: RunProgram, unitDir: str
     async start() {
       const daemon = await readUnit(run, daemonUnit);
       if (!daemon.ok) return daemon;
-      if (daemon.value.load === 'not-found') replaceDurably(join(unitDir, daemonUnit), unitFile('heartbeat'), 0o644);
+      if (daemon.value.load === 'not-found') {
+        const written = writeSleepDropIn(unitDir);
+        if (!written.ok) return written;
+        replaceDurably(join(unitDir, daemonUnit), unitFile('heartbeat'), 0o644);
+      }
       return runEach(run, [
         ['systemctl', 'daemon-reload'],
         systemctl('enable', daemonUnit),

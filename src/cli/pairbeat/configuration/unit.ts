@@ -3,6 +3,7 @@
  * installs it with `--write`. It is meant for installations without the Debian package.
  */
 import type { Command } from 'commander';
+import { writeSleepDropIn } from '../../../admin/local/unit-file.ts';
 import { replaceFile } from '../../../admin/replace-file.ts';
 import { operatorGroup } from '../../../protocol/sockets.ts';
 import { fail, succeed, warn } from '../../common/report.ts';
@@ -34,7 +35,8 @@ export function addUnit(program: Command, session: Session): void {
       const text = await session.services.unitFile(name);
       const path = `/etc/systemd/system/${name}.service`;
       if (options.write !== true) return session.finish(succeed(invocation, { unit: name, path, text }, () => text));
-      const written = replaceFile(path, text, 0o644);
+      const unit = replaceFile(path, text, 0o644);
+      const written = unit.ok && name === 'heartbeat' ? writeSleepDropIn('/etc/systemd/system') : unit;
       if (!written.ok) return session.finish(fail(invocation, written.problem));
       const next = `${path} written. Now run: systemctl daemon-reload && systemctl enable --now ${name}\n`;
       session.finish(succeed(invocation, { unit: name, path, text }, () => next));
