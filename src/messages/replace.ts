@@ -20,7 +20,7 @@ export const replaceMessages = {
   },
   'replace-wrong-device': {
     what: 'The fence device {device} reports {node} as off, although the new host is running.',
-    meaning: 'It still controls the old machine, so its confirmations would let both nodes run the resources.',
+    meaning: 'It still controls the old machine, so it cannot fence the new one.',
     advice:
       'Correct it with "crm resource param {device} set NAME VALUE". Or delete it with "crm configure delete {device}", and run "pairbeat add fencing" after this command.',
   },

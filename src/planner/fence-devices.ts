@@ -18,6 +18,7 @@ import {
   fenceKindOf,
   hostCheckOf,
   servesPeer,
+  unidentifiedAttribute,
 } from '../core/config/fencing/fence-device.ts';
 import { isHeuristic, noProofReason } from '../core/config/fencing/no-proof.ts';
 import { mayNeedUnfencing } from '../core/config/fencing/storage-fencing.ts';
@@ -258,6 +259,7 @@ function usableDeviceFor(
       ...(timeoutMs === undefined ? {} : { timeoutMs }),
       ...(provides?.toLowerCase() === 'unfencing' ? { providesUnfencing: true as const } : {}),
       ...(parseBoolean(meta.get('skip-silent-devices')) ? { skipsSilentDevices: true as const } : {}),
+      ...(parseBoolean(meta.get(unidentifiedAttribute)) ? { isUnidentified: true as const } : {}),
     },
     delayMs: delayFor(values['pcmk_delay_base'], peer),
     delayMaxMs: parseDurationMs(values['pcmk_delay_max']) ?? 0,

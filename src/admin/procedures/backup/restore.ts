@@ -11,6 +11,7 @@ import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import { isChanging } from '../../drill/plan.ts';
 import { isProbing } from '../../everyday/units.ts';
 import type { FirewallBlock } from '../../firewall.ts';
+import { identifyMachines } from '../fencing/identify.ts';
 import { firstAgreementStep } from '../files/lifecycle.ts';
 import { hostNetwork } from '../init/host-network.ts';
 import { linkToAddress, readAddress } from '../init/networks.ts';
@@ -19,7 +20,7 @@ import { incomingOn, resolveTargets } from '../replace/check.ts';
 import type { NewHost, WithHost } from '../replace/login.ts';
 import { watchdogClause } from '../replace/needs.ts';
 import { checkDevices, settleMs } from '../replace/old-host.ts';
-import { renewWitnessStep } from '../replace/protection.ts';
+import { deviceLine, renewWitnessStep } from '../replace/protection.ts';
 import { timeStamp } from '../replace/replica.ts';
 import { stateOf } from '../resources/situation.ts';
 import { readModel } from '../rolling/ready.ts';
@@ -201,7 +202,8 @@ function stepsOf(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): TaskS
     async perform() {
       const started = await onBoth(({ steps }) => steps.start({}));
       const met = started.ok ? await waitFor(context, 2 * settleMs, () => checkOnline(pair)) : started;
-      if (!met.ok) return met;
+      const identified = met.ok && backup.cib !== undefined ? await identifyMachines(pair, pair.nodes) : met;
+      if (!identified.ok) return identified;
       return success(await waitFor(context, 2 * settleMs, () => checkServing(context)));
     },
   };
@@ -284,7 +286,7 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
   ];
   const lines = [
     'The pair is restored. "pairbeat status" shows its state, and "pairbeat drill" tests it.',
-    ...(status.ok && status.value.fencing?.devices.length ? ['The fence devices must control the new machines.'] : []),
+    ...(status.ok && status.value.fencing?.devices.length ? [deviceLine] : []),
     ...notes,
     ...(notes.length > 0 ? ['Stop a service before you restore its data.'] : []),
     ...advice,

@@ -9,6 +9,7 @@ import { unitName } from '../../../io/agents/systemctl.ts';
 import { setMetaOnResources } from '../../resource-options.ts';
 import { parentsOf } from '../../resources.ts';
 import { type LostData, partsOf } from '../features.ts';
+import { withUnidentified } from '../fencing/identify.ts';
 import { valueIn } from '../postgresql/configured.ts';
 import { withoutResources } from '../resources/delete.ts';
 import { prerequisitesOf } from '../resources/plan-removal.ts';
@@ -75,7 +76,11 @@ export function restoredCib(
     (cib, { id }) => outdated.reduce((one, name) => setAttribute(one, id, 'attributes', name, undefined), cib),
     setProperty(withoutResources(saved, removed), 'maintenance-mode', undefined),
   );
-  const cib = setMetaOnResources(cleared, stopped, 'target-role', 'Stopped');
+  const marked = withUnidentified(
+    cleared,
+    saved.configuration.nodes.map(({ uname }) => uname),
+  );
+  const cib = marked.ok ? setMetaOnResources(marked.value, stopped, 'target-role', 'Stopped') : marked;
   const settings = lost.length > 0 ? lostSettings(saved, cleared, lost) : undefined;
   return cib.ok ? success({ cib: cib.value, lost, stopped, settings }) : cib;
 }

@@ -10,10 +10,9 @@ import { credentialsIn } from '../witness/witness-files.ts';
 import type { ReplacePlan } from './check.ts';
 import { judge, settleMs } from './old-host.ts';
 
-const deviceLines = ({ node, hasDevices }: ReplacePlan): string[] =>
-  hasDevices
-    ? [`The fence device of ${node} must control the new machine. "pairbeat add fencing" can set that up and test it.`]
-    : [];
+export const deviceLine =
+  'A fence device from "pairbeat add fencing" is used only if it identifies the new machine. Test any other with "stonith_admin --reboot".';
+const deviceLines = ({ hasDevices }: ReplacePlan): string[] => (hasDevices ? [deviceLine] : []);
 
 export const fencingReplacement: ReplacementPart = { describe: deviceLines, report: deviceLines };
 

@@ -7,6 +7,7 @@ import type { StatusReport } from '../../../protocol/status.ts';
 import { withAttributeChanges } from '../../attributes.ts';
 import { checkReadiness } from '../../readiness.ts';
 import { partsOf } from '../features.ts';
+import { identifyMachines } from '../fencing/identify.ts';
 import { readRecord } from '../init/record.ts';
 import { runEach, runProgram } from '../init/systemd.ts';
 import { awaitReady, readModel } from '../rolling/ready.ts';
@@ -153,6 +154,7 @@ function admitStep({ node, hasDevices, witness, databases }: ReplacePlan, contex
     title: `Check ${node}, end its standby, and wait until it ${databases.length > 0 ? 'has a replica and ' : ''}could take over`,
     async perform() {
       const admitted = await inOrder(
+        () => identifyMachines(pair, [node]),
         () => checkReadiness(pair.directories.runDir),
         checkUnblocked,
         () => setStandby(pair, node, undefined),

@@ -158,6 +158,14 @@ export const resourceOptions: readonly OptionDefinition[] = [
       'With the value unfencing, the fence device cuts off storage, and each node unfences itself with it before it runs resources.',
   },
   {
+    name: 'unidentified',
+    mark: honoured,
+    type: 'boolean',
+    default: 'false',
+    description:
+      'Keeps a fence device from being used. "pairbeat restore" and "pairbeat replace" set it if they cannot identify its machine.',
+  },
+  {
     name: 'skip-silent-devices',
     mark: honoured,
     type: 'boolean',

@@ -31,7 +31,12 @@ export interface FenceDevice {
   readonly providesUnfencing?: true;
   /** `skip-silent-devices=true` in the CIB. */
   readonly skipsSilentDevices?: true;
+  /** The CIB gives it `unidentifiedAttribute`, so it is not used. */
+  readonly isUnidentified?: true;
 }
+
+/** The meta attribute that `restore` and `replace` give a device whose machine they cannot identify. */
+export const unidentifiedAttribute = 'unidentified';
 
 /**
  * The secret parameters of a device. `positional` is one line in the order that the type defines; the last value

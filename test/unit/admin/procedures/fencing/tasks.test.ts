@@ -1,8 +1,10 @@
 import { beforeEach, expect, it, vi } from 'vitest';
+import { restoredCib } from '../../../../../src/admin/procedures/backup/restored-cib.ts';
 import { addFencing } from '../../../../../src/admin/procedures/fencing/add.ts';
 import type { FencingRequest } from '../../../../../src/admin/procedures/fencing/add-plan.ts';
 import { readSetup } from '../../../../../src/admin/procedures/fencing/devices.ts';
 import type { FencingSteps } from '../../../../../src/admin/procedures/fencing/host-steps.ts';
+import { identifyMachines } from '../../../../../src/admin/procedures/fencing/identify.ts';
 import type { Evidence } from '../../../../../src/admin/procedures/fencing/match.ts';
 import { removeFencing } from '../../../../../src/admin/procedures/fencing/remove.ts';
 import type { RunningPair } from '../../../../../src/admin/procedures/runner/running-pair.ts';
@@ -26,6 +28,7 @@ class World {
   cib = cibOf(initial);
   active = 'node1';
   evidence: Evidence = 'uuid';
+  handle = '3';
   hasWitness = false;
   machineId = 'first';
   otherDevices: Record<string, string[]> = {};
@@ -61,7 +64,7 @@ class World {
       examine: async ({ accesses }) =>
         success({
           access: accesses[0]!,
-          machine: { handle: '3', uuid: '', macs: [] },
+          machine: { handle: this.handle, uuid: '', macs: [] },
           evidence: this.evidence,
           queryMs: 2000,
         }),
@@ -82,7 +85,7 @@ class World {
     };
   }
 
-  readonly runs = new TaskRuns({
+  readonly pair = {
     nodes,
     directories: { haDir: '/etc/ha.d' },
     on: (node: string) => this.#stepsOn(node),
@@ -99,7 +102,8 @@ class World {
       if (edited.ok) this.cib = cibOf(printCib(edited.value));
       return edited;
     },
-  } as unknown as RunningPair);
+  } as unknown as RunningPair;
+  readonly runs = new TaskRuns(this.pair);
 }
 
 let world: World;
@@ -256,4 +260,34 @@ it('forgets a reset when an address is changed by hand', async () => {
   world.cib = cibOf(printCib(world.cib).replace('bmc-node2', 'other'));
   const changed: FencingRequest = JSON.parse(JSON.stringify(request(false)).replace('bmc-node2', 'other'));
   expect(await world.runs.run(addFencing, changed)).toMatchObject({ problem: { code: 'fencing-needs-reset' } });
+});
+
+const unidentified = (): string[] =>
+  world.cib.configuration.resources.flatMap((one) => (JSON.stringify(one).includes('"unidentified"') ? one.id : []));
+
+it('disables the device of a replaced node that it cannot identify, until the command is repeated', async () => {
+  await add(true);
+  world.evidence = 'none';
+  await identifyMachines(world.pair, ['node2']);
+  expect(unidentified()).toEqual(['fence-node2']);
+  world.evidence = 'uuid';
+  await add(true);
+  expect(unidentified()).toEqual([]);
+});
+
+it('begins a restored pair with disabled devices, and points those that it identifies at the new machines', async () => {
+  await add(true);
+  const restored = restoredCib(world.cib, [], []);
+  if (restored.ok) world.cib = restored.value.cib;
+  expect(unidentified()).toEqual(['fence-node1', 'fence-node2']);
+  world.handle = '17';
+  await identifyMachines(world.pair, nodes);
+  expect([unidentified(), printCib(world.cib).match(/name="cipher" value="17"/g)?.length]).toEqual([[], 2]);
+});
+
+it('disables the outlet of a replaced node, and leaves a device alone that was configured by hand', async () => {
+  const device = (id: string) => `<primitive id="${id}" class="stonith" type="fence_apc"/>`;
+  world.cib = withResource(['fence-node2', 'fence-node2-power', 'fence-node1-power'].map(device).join(''));
+  await identifyMachines(world.pair, ['node2']);
+  expect(unidentified()).toEqual(['fence-node2-power']);
 });
