@@ -199,6 +199,7 @@ function fencingSettings(
         name,
         type,
         ...(cutsOnlyStorage ? { cutsOnlyStorage } : {}),
+        ...((device.parts ?? [device]).some(({ kind }) => kind === 'agent') ? { hasPowerQuery: true } : {}),
         ...(skipsSilentDevices ? { skipsSilentDevices } : {}),
         ...(isNew ? { isNew } : {}),
         ...(agentTimeoutMs === undefined ? {} : { agentTimeoutMs }),

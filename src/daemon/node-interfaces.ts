@@ -11,6 +11,7 @@ import { querySocket } from '../protocol/query-messages.ts';
 import { clientAccess } from './control/client-access.ts';
 import { createControlHandler } from './control/control-handler.ts';
 import { type ControlServer, createControlServer } from './control/control-server.ts';
+import { probeAsUsed } from './control/fence-probe.ts';
 import { LinkQualityMeter } from './control/link-quality.ts';
 import { createLinkTester } from './control/link-test.ts';
 import { openScriptFifo } from './control/script-messages.ts';
@@ -68,7 +69,7 @@ export function openControlSockets(
     linkTest: (durationMs) => linkTester.run(durationMs),
     linkQuality: () => meter.report(),
     reloadKeys: (options) => components.syncFiles().then(() => components.reloadKeys(options)),
-    probeFence: (asksPower) => components.fenceProber.run(asksPower),
+    probeFence: (asksPower) => probeAsUsed(components.fenceProber, () => parts.engine.node, asksPower),
     setupRelay: components.setupRelay,
     readiness: components.readiness,
     unitGuard: components.units?.guard,

@@ -85,7 +85,7 @@ export const fencingMessages: MessageTable = {
     values: { outcome: outcomes },
   },
   'fencing-no-device': {
-    what: '{peer} is lost, and this node has no fence device for it.',
+    what: '{peer} is lost, and this node has no usable fence device for it.',
     meaning: 'The resources of {peer} are not started here.',
     advice:
       'Power {peer} off by hand, then run "pairbeat confirm-off {peer} --yes" on this node. "pairbeat check" shows the configured devices.',

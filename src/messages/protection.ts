@@ -72,7 +72,7 @@ export const protectionMessages: MessageTable = {
     advice: checkDeviceAdvice,
   },
   'protection-fence-lied': {
-    what: '{device} reported to {node} that {other} was off while {other} was running, so {node} has disabled the device.',
+    what: '{device} reported to {node} that {other} was off while {other} was in contact, so {node} has disabled the device.',
     advice:
       'Repair the device, check that it controls the right machine or outlet, then run "pairbeat cleanup" on {node}.',
   },
@@ -94,7 +94,8 @@ export const protectionMessages: MessageTable = {
   },
   'protection-peer-was-reset': {
     what: '{device} has confirmed the reset of {peer}, but {peer} has not rejoined. No node could take over from this node.',
-    advice: 'If {peer} does not come back, check that it boots, that heartbeat runs there, and that the links work.',
+    advice:
+      'If {peer} does not come back, check that it is switched on and boots, that heartbeat runs there, and that the links work.',
   },
   'protection-waiting-for-peer': {
     what: '{peer} has not been seen since this node started, so no resource is started yet.',

@@ -156,6 +156,8 @@ export interface FenceResult {
   readonly outcome: FenceOutcome;
   /** The device's status was OFF after the action. */
   readonly verified: boolean;
+  /** The hypervisor reports a lock or saved memory, so the guest may continue with its resources. */
+  readonly mayResume?: true;
   /** One line of the device's output, at most 200 bytes long and without secrets. */
   readonly detail: string;
 }
@@ -177,6 +179,7 @@ export interface FenceProbeResult {
   readonly detail: string;
   /** Absent if it was not requested, or if the host is of an older release. */
   readonly power?: FencePower;
+  readonly mayResume?: true;
 }
 
 export interface AgentHost {

@@ -5,12 +5,10 @@ import type { NodeState } from './state.ts';
 import { cutsOnlyStorage } from './storage-access.ts';
 
 export function deviceFitness(state: NodeState): DeviceFitness {
-  const { options, fencing } = state;
+  const { options } = state;
   if (options.awaitsCib === true) return 'unknown';
-  // These devices would confirm a fencing after which the peer still runs its resources.
-  const leavesPeerRunning = (name: string): boolean =>
-    cutsOnlyStorage(state, name) || fencing.wrongOutlets?.has(name) === true;
-  if (options.fencing?.devices.some(({ name }) => leavesPeerRunning(name))) return 'unfit';
+  // Such a device would confirm a fencing after which the peer still runs its resources.
+  if (options.fencing?.devices.some(({ name }) => cutsOnlyStorage(state, name))) return 'unfit';
   const { ability } = ownFencingReport(state);
   if (ability === 'works') return 'working';
   if (ability === 'unasked') return 'unknown';

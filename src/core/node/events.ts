@@ -142,6 +142,8 @@ export type NodeEvent =
       readonly outcome: FenceOutcome;
       /** The device's status query returned OFF afterwards. */
       readonly verified: boolean;
+      /** The hypervisor reports a lock or saved memory, so the guest may continue with its resources. */
+      readonly mayResume?: true;
       readonly detail: string;
     }
   /** The result of a `probeFenceDevice` effect. */
@@ -153,6 +155,7 @@ export type NodeEvent =
       readonly detail: string;
       /** Present only if the power state was queried. */
       readonly power?: FencePower;
+      readonly mayResume?: true;
     }
   /** The state of this machine's `sbd` daemon or of the disks of its SBD devices has changed. */
   | { readonly type: 'sbdObserved'; readonly nowUs: Microseconds; readonly observation: SbdObservation }

@@ -37,6 +37,7 @@ import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/p
 import { noteSbdObservation, settleSbd } from './fencing/sbd.ts';
 import { ownDevicesChanged, settleUnfencing, silenceOfCutOffPeer, unfenceResult } from './fencing/unfencing.ts';
 import { acceptLeaseEnd, fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
+import { doubtUnproven } from './fencing/wrong-outlet.ts';
 import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
 import { findGroup } from './groups/find-group.ts';
 import { sendToGroup } from './groups/group-driver.ts';
@@ -178,6 +179,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       if (isOfFencedIncarnation(state, event.generation, event.uuid)) return heardFencedPeer(state);
       noteReturn(state);
       peerHeard(state, event);
+      doubtUnproven(state);
       askAboutLivePeer(state);
       if (!event.returning) return;
       // The peer is back after a silence, in which it may have taken over. So this node reports again which groups it
@@ -279,7 +281,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       cancelRemovedMonitors(state, before);
       // A resource that is no longer unmanaged may have been started or stopped by hand, so it is probed.
       reprobeManagedAgain(state, before);
-      return fenceDevicesChanged(state);
+      return fenceDevicesChanged(state, /* isFirstCib */ former.awaitsCib === true);
     }
     case 'stopRequested':
       return stopRequested(state);

@@ -11,6 +11,9 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import { nodeName, usPerMs } from '../../core/base/types.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
+import { healthOf } from '../../core/node/fencing/fencing-state.ts';
+import { isWrongOutlet } from '../../core/node/fencing/wrong-outlet.ts';
+import type { NodeState } from '../../core/node/state.ts';
 import { createFencer, type Fencer } from '../../io/fencing/fencer.ts';
 import { createClock } from '../../io/system/clock.ts';
 import type { AgentHost, AgentHostHandlers, FenceProbeResult } from '../../ports/agents.ts';
@@ -103,6 +106,23 @@ export function createFenceProber(
       },
     }),
   };
+}
+
+/** Tests the devices, and reports one that answers as failing if the core does not use it. */
+export async function probeAsUsed(
+  prober: FenceProber,
+  node: () => NodeState,
+  asksPower: boolean,
+): Promise<Result<FenceProbeReport>> {
+  const report = await prober.run(asksPower);
+  if (!report.ok) return report;
+  // The core judges a device by its answer about the power, which follows a good test.
+  if (!asksPower && report.value.devices.every(({ ok }) => ok)) await prober.run(true);
+  const devices = report.value.devices.map((device) => {
+    const { state, detail } = healthOf(node().fencing, device.name);
+    return state === 'lied' || isWrongOutlet(node(), device.name) ? { ...device, ok: false, detail } : device;
+  });
+  return success({ ...report.value, devices });
 }
 
 const notAnswered = 'not tested: the device is fencing right now, or the agent host is restarting';

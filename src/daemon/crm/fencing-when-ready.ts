@@ -4,7 +4,6 @@
  */
 import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
 import { ownFencingReport } from '../../core/node/fencing/pair-rule.ts';
-import { wrongOutletOfPair } from '../../core/node/fencing/wrong-outlet.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { protectionOf } from '../../core/node/status/protection.ts';
 import { fencingWhenReady } from '../../protocol/fencing-when-ready.ts';
@@ -19,7 +18,7 @@ export const enablingChanges: readonly PermanentChange[] = [
 
 function hasWorkingDevice(node: NodeState): boolean {
   const { crm, fencing } = node.options;
-  if (crm === undefined || fencing === undefined || wrongOutletOfPair(node) !== undefined) return false;
+  if (crm === undefined || fencing === undefined || node.fencing.wrongOutletAtPeer !== undefined) return false;
   const options = { ...node.options, crm: { ...crm, requiresFencing: true } };
   return ownFencingReport({ ...node, options }).ability === 'works';
 }

@@ -161,7 +161,7 @@ export interface FencedPeerRecord {
  */
 export const parseFencingRule: JsonParser<FencingRule> = jsonParser({
   type: 'object',
-  properties: { needsProof: { type: 'boolean' }, liars: texts, needsEnforcement: { type: 'boolean' } },
+  properties: { needsProof: { type: 'boolean' }, liars: texts, doubted: texts, needsEnforcement: { type: 'boolean' } },
   required: ['needsProof', 'liars'],
 });
 

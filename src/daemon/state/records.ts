@@ -203,6 +203,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     fencingRule: rule.value && {
       needsProof: rule.value.needsProof,
       liars: rule.value.liars,
+      ...(rule.value.doubted && { doubted: rule.value.doubted }),
       ...(rule.value.needsEnforcement && { needsEnforcement: true }),
     },
     ...(lease.value && { leaseRecord: lease.value.bootId === bootId ? lease.value : withoutSurvivor(lease.value) }),

@@ -80,7 +80,7 @@ const harmlessActions = /^(on|status|monitor|list|list-status|meta-?data|manpage
 
 /** `isOneOfSeveral`: other devices of a level feed the same machine, so a reset by this one alone would not stop it. */
 export function createFenceAgent(device: FenceDevice, file: string, isOneOfSeveral = false): FenceAdapter {
-  function callAgent(
+  async function callAgent(
     run: FenceRun,
     action: string,
     target: string,
@@ -88,7 +88,15 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
   ): Promise<ProcessResult> {
     const input = inputOf(device, action, target, capabilities);
     const call = (): Promise<ProcessResult> => run.call({ file, args: [], input });
-    return fenceProgramOf(device.type) === 'fence_pve' ? callProxmoxAgent(input, run, call) : call();
+    const program = fenceProgramOf(device.type);
+    if (program === 'fence_pve') return callProxmoxAgent(input, run, call);
+    const end = await call();
+    // `fence_virsh` has one message for every refused state, so the script of `pairbeat add fencing` lists the saved guests.
+    if (program !== 'fence_virsh' || action === 'list' || end.kind !== 'exited') return end;
+    const list = end.errorOutput.includes('name/UUID') ? await callAgent(run, 'list', target, capabilities) : end;
+    const guest = outletOf(device, target) ?? target;
+    if (list.kind !== 'exited' || !parseOutletList(list.output).includes(`saved/${guest.toLowerCase()}`)) return end;
+    return { ...end, errorOutput: `guest ${guest} has saved memory. Delete that, then run "pairbeat confirm-off"` };
   }
   // As in Pacemaker, `pcmk_reboot_action=off` turns a reset into a power-off.
   const rebootAction = parameterOf(device, 'pcmk_reboot_action');

@@ -13,6 +13,8 @@ export interface FenceReport {
   readonly outcome: FenceOutcome;
   /** The device's status was OFF after the action. */
   readonly verified: boolean;
+  /** The hypervisor reports a lock or saved memory, so the guest may continue with its resources. */
+  readonly mayResume?: true;
   readonly detail: string;
   /**
    * Powers the target on again. It is run after the result has been reported, and its failure does not change the

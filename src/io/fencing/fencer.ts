@@ -20,6 +20,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../core/base/result.ts';
 import { type NodeName, nodeName } from '../../core/base/types.ts';
 import { type FenceDevice, missingSecretOf, ownOutletOf } from '../../core/config/fencing/fence-device.ts';
+import { actsOnGuest } from '../../core/config/fencing/hypervisors.ts';
 import { isHeuristic, type NoProofReason, noProofReason, noProofTexts } from '../../core/config/fencing/no-proof.ts';
 import type { FenceCall, FenceProbe, FenceProbeResult, FenceResult } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
@@ -30,6 +31,7 @@ import { createFenceLevel } from './fence-level.ts';
 import { describeResult, exitCodeOf, type FenceAdapter, type FenceReport, type ProbeReport } from './fence-report.ts';
 import { createFenceRun, type FenceEnvironment, type FenceRun, fenceMarker, installTools } from './fence-run.ts';
 import { findFenceProgram, notInstalled } from './find-device.ts';
+import { forGuest } from './guest.ts';
 import { type Heuristic, withHeuristics } from './heuristic.ts';
 import { createStonithPlugin } from './stonith-plugin.ts';
 import { withStoredSecrets } from './stored-secrets.ts';
@@ -169,6 +171,7 @@ export function createFencer(system: FencerSystem): Fencer {
     // Some types of device, such as `ssh`, do not prove that the target has stopped.
     const reason = noProofReason(device.type);
     if (reason !== undefined) return noProofText(reason);
+    if (device.isUnidentified) return `it may control the former machine of ${target}: repeat "pairbeat add fencing"`;
     // The test of some devices passes without a login.
     const secret = missingSecretOf(device);
     if (secret !== undefined) return `its parameter ${secret} holds a placeholder: set the real value`;
@@ -180,12 +183,16 @@ export function createFencer(system: FencerSystem): Fencer {
     if (file === undefined) return notInstalled;
     // `agent` is a `fence_*` program, and `plugin` a compiled plugin of cluster-glue. The rest are its `external/`
     // scripts.
+    const using = (adapter: FenceAdapter): DeviceWithAdapter => ({
+      device,
+      adapter: actsOnGuest(device) ? forGuest(adapter) : adapter,
+    });
     if (device.kind === 'agent')
-      return { device, adapter: createFenceAgent(withStoredSecrets(device, system.haDir()), file, isOneOfSeveral) };
-    if (device.kind === 'plugin') return { device, adapter: createStonithPlugin(device, file, system.secretsDir) };
+      return using(createFenceAgent(withStoredSecrets(device, system.haDir()), file, isOneOfSeveral));
+    if (device.kind === 'plugin') return using(createStonithPlugin(device, file, system.secretsDir));
     // These scripts log by calling `ha_log.sh`, so a replacement for it is put in their PATH.
     installTools(system.toolsDir());
-    return { device, adapter: createExternalPlugin(device, file) };
+    return using(createExternalPlugin(device, file));
   }
 
   async function attempt(call: FenceCall, run: FenceRun, queue: DeviceQueue): Promise<FenceReport> {

@@ -13,6 +13,7 @@ const pollMs = 1000;
 const readBeforeOffMs = 5000;
 /** The power-on after a fencing is requested only once, so one failed reading must not end it. */
 const readingsBeforeOn = 3;
+const readingsOfLock = 4;
 const cancelCheckMs = 100;
 
 /** Returns why a fencing cannot switch this guest, with the remedy. */
@@ -52,10 +53,7 @@ export async function callProxmoxAgent(
   return obstacle === undefined ? end : ended(1, obstacle);
 }
 
-/**
- * A lock is waited for as long as the attempt lasts. The guest may only be paused by that task, and an early failure
- * would let the end of its lease permit a takeover.
- */
+/** A lock is waited for only briefly, because the daemon must learn of it before it relies on the guest's lease. */
 async function refusal(input: AgentInput, action: string, run: FenceRun): Promise<ProcessResult | undefined> {
   const [isOn, isOff] = [/^(on|enable)$/.test(action), /^(off|disable)$/.test(action)];
   let obstacle: string | undefined;
@@ -71,7 +69,8 @@ async function refusal(input: AgentInput, action: string, run: FenceRun): Promis
     const blocked = guests.find((guest) => obstacleOf(guest) !== undefined && (!isOn || guest.hasSavedMemory));
     if (blocked === undefined) return undefined;
     obstacle = obstacleOf(blocked)!;
-    if (isOn || !blocked.isRunning || run.isEnded() || run.remainingMs() < 2 * pollMs) return ended(1, obstacle);
+    const isOver = count >= readingsOfLock || run.isEnded() || run.remainingMs() < 2 * pollMs;
+    if (isOn || !blocked.isRunning || isOver) return ended(1, obstacle);
     await delay(pollMs);
   }
 }

@@ -99,6 +99,7 @@ function fencingSettings({ fencing, witness }: Setup, lines: FenceLines): Fencin
   const devices = Array.from({ length: lines.devices }, (_, index) => ({
     name: `fence${index}`,
     type: 'simulated',
+    hasPowerQuery: true as const,
     ...isNew,
   }));
   const unset = witness === undefined ? {} : ({ trustsPhysicalPeer: true } as const);

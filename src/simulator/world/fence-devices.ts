@@ -88,11 +88,19 @@ interface Answer {
   readonly outcome: FenceOutcome;
   /** Whether the target was seen to be off afterwards. A reset cannot be verified. */
   readonly verified: boolean;
+  readonly mayResume?: true;
 }
 
 export class FenceDevices {
   /** The devices that are unreachable from one node (`node1/fence0`) or from both (`fence0`). */
   readonly unreachable = new Set<string>();
+  /**
+   * The devices, such as `node1/fence0`, that control a machine outside the pair, which is off. They report OFF, and
+   * confirm every fencing. No overlap is excused on their account.
+   */
+  readonly foreign = new Set<string>();
+  /** The hypervisor answers, but refuses to stop a guest that it has locked or saved. */
+  isGuestLocked = false;
   /** The current misbehaviour, and its probability per command. */
   behaviour: { readonly is: FenceBehaviour; readonly often: number } | undefined;
   readonly falseConfirmations = new FalseConfirmations();
@@ -161,9 +169,11 @@ export class FenceDevices {
   /** Simulates the health check of a device. With `power`, the device also reports whether the peer is on. */
   probe(machine: Machine, daemon: Daemon, { device, timeoutMs, power }: Probe): void {
     const ok = this.#reaches(machine, device);
-    const answer = (): Partial<Record<'power', FencePower>> => {
+    const answer = (): { power?: FencePower; mayResume?: true } => {
       if (power !== true) return {};
-      const is = !ok ? 'unknown' : machine.other.powered ? 'on' : 'off';
+      if (ok && this.isGuestLocked) return { power: 'unknown', mayResume: true };
+      const isOn = machine.other.powered && !this.foreign.has(`${machine.name}/${device}`);
+      const is = !ok ? 'unknown' : isOn ? 'on' : 'off';
       if (is !== 'unknown') this.#power.set(machine.index, { is, atUs: this.#world.nowUs, boots: machine.boots });
       return { power: is };
     };
@@ -199,6 +209,9 @@ export class FenceDevices {
       const quick = this.#draw.chance(0.5);
       return answer(quick ? 1000 : limitUs, quick ? failed : unknown, 'unreachable');
     }
+    if (this.isGuestLocked) return answer(1000, { ...failed, mayResume: true }, 'locked');
+    if (this.foreign.has(`${machine.name}/${effect.device}`))
+      return answer(1000, { outcome: 'confirmed', verified: true }, 'already off');
     this.#carryOut(machine, daemon, effect, limitUs, answer);
   }
 
@@ -294,7 +307,8 @@ export class FenceDevices {
       });
   }
 
-  #answer(machine: Machine, daemon: Daemon, effect: Fence, { outcome, verified }: Answer, detail: string): void {
+  #answer(machine: Machine, daemon: Daemon, effect: Fence, result: Answer, detail: string): void {
+    const { outcome } = result;
     const world = this.#world;
     if (outcome === 'confirmed') {
       this.#confirmed.add(`${machine.index} ${machine.clock()}`);
@@ -304,7 +318,7 @@ export class FenceDevices {
     world.count(`fence result ${outcome}`);
     daemon.feed({
       to: 'node',
-      event: { type: 'fenceResult', nowUs: machine.clock(), attempt: effect.attempt, outcome, verified, detail },
+      event: { type: 'fenceResult', nowUs: machine.clock(), attempt: effect.attempt, ...result, detail },
     });
   }
 
@@ -315,6 +329,7 @@ export class FenceDevices {
   /** Ends all faults of the devices, and restores the configured number of devices in each node's ha.cf. */
   heal(): void {
     this.unreachable.clear();
+    this.foreign.clear();
     this.behaviour = undefined;
     const devices = this.#world.setup.fencing?.devices;
     for (const machine of this.#world.machines)

@@ -87,6 +87,36 @@ describe.each(modes)('in %s mode', (mode) => {
       pair.expectTakeover(45);
     });
 
+    it('if its hypervisor reports a lock for longer than fence_wait', () => {
+      const pair = new Pair(mode, { witness, fencing: device(2) });
+      pair.world.fences.isGuestLocked = true;
+      pair.active.freeze();
+      expect(pair.pass(120).servers).toEqual(['node1']);
+      pair.world.fences.isGuestLocked = false;
+      pair.expectTakeover(35);
+    });
+
+    it('if the survivor boots while the hypervisor reports saved memory', () => {
+      const pair = new Pair(mode, { witness, fencing: device(2) });
+      pair.world.fences.isGuestLocked = true;
+      pair.active.freeze();
+      pair.standby.crash();
+      pair.pass(1).standby.powerOn();
+      expect(pair.pass(120).servers).toEqual(['node1']);
+      pair.world.fences.isGuestLocked = false;
+      pair.active.crash();
+      pair.expectTakeover(35);
+    });
+
+    it('unless the hypervisor that has reported the lock no longer answers', () => {
+      const pair = new Pair(mode, { witness, fencing: device(2, { timeoutMs: 10_000 }) });
+      pair.world.fences.isGuestLocked = true;
+      pair.active.freeze();
+      pair.pass(60).world.fences.unreachable.add('fence0');
+      pair.active.crash();
+      pair.expectTakeover(45);
+    });
+
     it('if only the second device works', () => {
       const pair = new Pair(mode, { witness, fencing: device(15, { devices: 2 }) });
       pair.world.fences.behaviour = { is: 'says no, does nothing', often: 1 };

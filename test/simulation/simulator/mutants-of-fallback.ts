@@ -77,8 +77,8 @@ const mutants: readonly Mutant[] = [
   {
     name: 'the pair relies on a storage device',
     file: 'src/core/node/device-fitness.ts',
-    find: 'cutsOnlyStorage(state, name) ||',
-    replace: '',
+    find: 'cutsOnlyStorage(state, name)',
+    replace: 'false',
   },
   {
     name: 'the outlets are not checked first',

@@ -7,8 +7,39 @@ const waitModelTest = 'test/unit/core/node/fencing/device-wait-model.test.ts';
 const waitRulesTest = 'test/unit/core/node/fencing/device-wait-rules.test.ts';
 const firstDeviceTest = 'test/unit/core/node/fencing/first-device-model.test.ts';
 const racesTest = 'test/simulation/simulator/fence-races.test.ts';
+const foreignTest = 'test/simulation/simulator/foreign-device.test.ts';
 
 const mutants: readonly Mutant[] = [
+  {
+    name: 'another machine: a device that reports the running peer as off stays in use',
+    file: `${folder}/power.ts`,
+    find: '!isDoubted(state.fencing, name) &&',
+    replace: '',
+    by: 'S1',
+    situation: 'fencing: a device controls another machine',
+  },
+  {
+    name: 'another machine: a restart of the daemon ends the doubt',
+    file: `${folder}/pair-rule.ts`,
+    find: 'for (const device of rule.doubted ?? []) doubt(state, device);',
+    replace: '',
+    by: 'S1',
+    situation: 'fencing: a device controls another machine, and its daemon restarts in a partition',
+  },
+  {
+    name: 'another machine: a device that has once reported ON is never doubted',
+    file: `${folder}/workflow.ts`,
+    find: 'settleDoubts(state);',
+    replace: '',
+    test: foreignTest,
+  },
+  {
+    name: 'another machine: the last packets of a peer without power disable its device',
+    file: `${folder}/wrong-outlet.ts`,
+    find: 'peer.lastHeardUs <= offUs + lastPacketsUs',
+    replace: 'peer.lastHeardUs <= offUs',
+    test: 'test/unit/core/node/fencing/wrong-outlet.test.ts',
+  },
   {
     name: 'the first device is one that has answered only before the loss',
     file: `${folder}/first-device.ts`,
@@ -145,6 +176,13 @@ const mutants: readonly Mutant[] = [
     find: 'return boundMs > 0 && state.groups.length > 0;',
     replace: 'return false;',
     test: 'test/unit/core/node/fencing/workflow-rules.test.ts',
+  },
+  {
+    name: 'the lease of a locked guest counts',
+    file: `${folder}/workflow.ts`,
+    find: 'noteResumable(state.fencing, attempt.device, mayResume);',
+    replace: '',
+    test: racesTest,
   },
   {
     name: 'a device without power delays the takeover for its whole timeout',

@@ -7,7 +7,7 @@ import { type FenceDevice, fenceProgramOf } from './fence-device.ts';
 const ownHypervisorNames = 'virsh|virt|xvm|libvirt|vbox|pve|vmware(_soap|_rest)?|vcenter|xen0|xenapi|ldom';
 /** These are not known to fail together with the guest's hypervisor. */
 const otherNames = [
-  'proxmox|xen|rhevm|ovirt|nutanix|hyperv|kubevirt|docker|lpar|ibmhmc|zvm|ibmz|ibm_powervs|ibm_vpc',
+  'proxmox|xen|ovm|rhevm|ovirt|nutanix|hyperv|kubevirt|docker|lpar|ibmhmc|zvm|ibmz|ibm_powervs|ibm_vpc',
   'openstack|aws|ec2|azure|gce|aliyun|hetzner_cloud',
 ].join('|');
 
@@ -15,7 +15,7 @@ export const ownHypervisor: RegExp = new RegExp(`^(fence_)?(${ownHypervisorNames
 /** The beginning of a name is enough here, because a wrong match only keeps a wait. */
 const hypervisorNames = new RegExp(`^(fence_)?(${ownHypervisorNames}|${otherNames})`);
 
-const actsOnGuest = (device: FenceDevice): boolean =>
+export const actsOnGuest = (device: FenceDevice): boolean =>
   (device.parts ?? [device]).some(({ type }) => hypervisorNames.test(fenceProgramOf(type)));
 
 /** Returns whether a takeover from a peer that says it is physical need not wait for the devices. */

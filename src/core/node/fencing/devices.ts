@@ -11,14 +11,14 @@ import { usPerMs } from '../../base/types.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { type NodeState, stageOf } from '../state.ts';
-import { healthOf } from './fencing-state.ts';
+import { fencePhaseOf, healthOf, noteResumable } from './fencing-state.ts';
 import { askAboutLivePeer } from './late-peer.ts';
-import { powerAnswered } from './power.ts';
+import { askPower, powerAnswered, trustedDevices } from './power.ts';
 import type { FencingSettings } from './settings.ts';
+import { doubtUnproven, isWrongOutlet, mayReportPower, noteOutlet, probeTimer as timer } from './wrong-outlet.ts';
 
 /** A failing device is probed again after this time, or after the configured interval if that is shorter. */
 const failingProbeIntervalMs = 60_000;
-const timer = 'fence devices';
 
 type Probed = Extract<NodeEvent, { type: 'fenceDeviceProbed' }>;
 
@@ -34,17 +34,18 @@ export function probeFenceDevices(state: NodeState): void {
 
 /**
  * Probes the devices whose health is unknown, such as those that a reload has added or changed. `isNew` marks those,
- * and their earlier results are dropped first.
+ * and their earlier results are dropped first. The first CIB marks every device so, although none has changed.
  */
-export function fenceDevicesChanged(state: NodeState): void {
+export function fenceDevicesChanged(state: NodeState, isFirstCib = false): void {
   const settings = state.options.fencing;
-  forgetOthers(state, new Set(settings?.devices.filter(({ isNew }) => isNew !== true).map(({ name }) => name)));
-  if (settings === undefined || stageOf(state) === 'left') return;
-  requestProbes(
-    state,
-    settings,
-    settings.devices.filter(({ name }) => healthOf(state.fencing, name).state === 'unknown'),
+  const kept = settings?.devices.filter(
+    ({ name, isNew }) => isNew !== true || (isFirstCib && healthOf(state.fencing, name).state === 'lied'),
   );
+  forgetOthers(state, new Set(kept?.map(({ name }) => name)));
+  if (settings === undefined || stageOf(state) === 'left') return;
+  const unknown = settings.devices.filter(({ name }) => healthOf(state.fencing, name).state === 'unknown');
+  doubtUnproven(state, unknown);
+  requestProbes(state, settings, unknown);
   // A node that started without devices has no timer yet, and the interval may have become shorter. A timer that is due
   // sooner stays, so that frequent changes do not postpone the probes.
   if (settings.devices.length === 0 || settings.probeIntervalMs === 0) return;
@@ -64,9 +65,19 @@ function requestProbes(state: NodeState, settings: FencingSettings, devices: Fen
   if (devices.length > 0) askAboutLivePeer(state);
 }
 
+const wrongOutletDetail = ({ options: { peer } }: NodeState): string =>
+  `it reports ${peer} as off, and has not reported it as on while it ran, so it may control another machine`;
+
 /** Handles a probe's result. `power` is the peer's power state, and is present only if the probe asked for it. */
-export function fenceDeviceProbed(state: NodeState, { device, ok, detail, power }: Probed): void {
-  noteHealth(state, device, ok, detail);
+export function fenceDeviceProbed(state: NodeState, { device, ok, detail, power, mayResume }: Probed): void {
+  // A node that has booted alone makes no attempt. A query does not show a lock, so it never overrides an attempt.
+  if (power !== undefined && fencePhaseOf(state.fencing) === 'idle') noteResumable(state.fencing, device, mayResume);
+  if (ok && power !== undefined) noteOutlet(state, device, power);
+  if (ok && isWrongOutlet(state, device)) noteHealth(state, device, false, wrongOutletDetail(state));
+  else noteHealth(state, device, ok, detail);
+  // A device can come to control another machine at any time, so each good probe is followed by a query.
+  const isChecked = ok && power === undefined && state.peer.presence === 'up' && mayReportPower(state, device);
+  if (isChecked && trustedDevices(state).includes(device)) askPower(state, [device]);
   // This stores the power state for the rules that wait for the peer, and for a `confirm-off` in progress.
   if (power !== undefined) powerAnswered(state, device, power);
 }
@@ -118,15 +129,19 @@ export function trustDevicesAgain(state: NodeState): void {
     endAlarm(state, 'fence-device-lied', device);
   }
   if (distrusted.length > 0) fenceDevicesChanged(state);
+  else if ((state.fencing.doubtedSinceUs?.size ?? 0) > 0) askAboutLivePeer(state);
 }
 
-/** Drops the health and the alarms of all devices but the named ones. */
+/** Drops the health and the alarms of all devices but the named ones. A doubt ends only with the device. */
 function forgetOthers(state: NodeState, named: ReadonlySet<string>): void {
+  if (state.options.awaitsCib === true) return;
+  for (const device of state.fencing.doubtedSinceUs?.keys() ?? [])
+    if (!mayReportPower(state, device)) state.fencing.doubtedSinceUs?.delete(device);
   for (const device of [...state.fencing.devices.keys()]) {
     if (named.has(device)) continue;
     state.fencing.devices.delete(device);
     state.fencing.reportedOn?.delete(device);
-    state.fencing.wrongOutlets?.delete(device);
+    state.fencing.reportedOffUs?.delete(device);
     endAlarm(state, 'fence-device-failing', device);
     endAlarm(state, 'fence-device-lied', device);
   }

@@ -7,7 +7,7 @@ import type { Microseconds } from '../../base/types.ts';
 
 /**
  * `unconfigured`: there are no fence devices. `none`: there are, but none with which this node can fence its peer.
- * `unasked`: not probed yet. `lied`: disabled after a false confirmation.
+ * `unasked`: not probed yet. `lied`: disabled, because it has reported the running peer as off.
  */
 export const abilities = ['works', 'unasked', 'failing', 'lied', 'none', 'unconfigured'] as const;
 
@@ -35,6 +35,8 @@ export interface FencingRule {
   readonly needsProof: boolean;
   /** The devices that are disabled after a false confirmation, until a cleanup. */
   readonly liars: readonly string[];
+  /** The devices that are not used until they report the peer as on. */
+  readonly doubted?: readonly string[];
   /** With a witness: the end of a lease that nothing enforces is no proof. */
   readonly needsEnforcement?: boolean;
 }

@@ -83,6 +83,8 @@ export interface FencingState {
   attempt: FenceAttempt | undefined;
   /** The outcome of this request's last failed attempt. */
   lastFailure: string | undefined;
+  /** The device that has last found the peer locked or saved. The end of its lease then proves nothing. */
+  resumableBy?: string;
   /** A confirmation that is not on disk yet. */
   unrecorded: FenceProof | undefined;
   /** The ID of the write to disk that `unrecorded` waits for. */
@@ -163,9 +165,11 @@ export interface FencingState {
   firstDevice?: number;
   /** The devices that have reported the peer as on (late-peer.ts). A checkpoint of an earlier release lacks this. */
   readonly reportedOn?: Set<string>;
-  /** The devices that have never done so, and have reported it as off while it was up (wrong-outlet.ts). */
-  wrongOutlets?: Set<string>;
-  /** Such a device of the peer, as its last keepalive has named it. */
+  /** The devices that are not used until they report the peer as on (wrong-outlet.ts). */
+  doubtedSinceUs?: Map<string, Microseconds>;
+  /** The devices whose last answer was OFF, with the time of the first such answer. */
+  reportedOffUs?: Map<string, Microseconds>;
+  /** A device that the peer uses although it reports this node as off. */
   wrongOutletAtPeer?: string | undefined;
   /** Present once a peer that announces its intent to fence has been heard (intent.ts). */
   intents?: IntentState;
@@ -269,6 +273,14 @@ export interface SeenPower {
   readonly is: 'on' | 'off';
   readonly device: string;
   readonly repliedUs: Microseconds;
+}
+
+export const isDoubted = ({ doubtedSinceUs }: FencingState, device: string): boolean =>
+  doubtedSinceUs?.has(device) === true;
+
+export function noteResumable(fencing: FencingState, device: string, mayResume: true | undefined): void {
+  if (mayResume) fencing.resumableBy = device;
+  else if (fencing.resumableBy === device) delete fencing.resumableBy;
 }
 
 export function healthOf({ devices }: FencingState, device: string): DeviceHealth {

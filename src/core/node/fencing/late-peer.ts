@@ -5,27 +5,29 @@
  *
  * The answer only ends the delay. It permits no start: the peer is still fenced, after its deadtime.
  *
- * Only a device that has once reported the peer as on counts. One that watches an unused outlet always reports OFF, and
- * also confirms the fencing. In a partition, only the delay then keeps this node from starting what the peer still runs.
+ * Only a device that has once reported the peer as on counts, because one that watches an unused outlet always reports OFF.
  */
 
 import { usPerSecond } from '../../base/types.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
+import { isDoubted } from './fencing-state.ts';
 import { isFencingSuspended } from './maintenance.ts';
 import { askPower, knowsPower, skippingDevices, trustedDevices } from './power.ts';
 import { delayBeforeFirstAttemptMs } from './precedence.ts';
 import type { FencePower } from './settings.ts';
-import { asksAboutLivePeer } from './wrong-outlet.ts';
 
 /** The least time between two queries, so that a bad link does not keep the devices busy. */
 const pauseUs = 2 * usPerSecond;
 
-/** While the peer is up, asks the devices that have not yet reported it as on. */
+/** Asks the doubted devices. If a delay may apply, it also asks the others that have not reported the live peer as on. */
 export function askAboutLivePeer(state: NodeState): void {
-  const { reportedOn, wrongOutlets } = state.fencing;
-  if (!asksAboutLivePeer(state) && (wrongOutlets?.size ?? 0) === 0) return;
-  const devices = trustedDevices(state).filter((name) => reportedOn?.has(name) === false && knowsPower(state, name));
-  askPower(state, devices);
+  const { options, peer, lease, fallback, fencing } = state;
+  const { delayMs = 0, fixedDelayMs = 0, devices = [] } = options.fencing ?? {};
+  const isRace = (lease === undefined && delayMs + fixedDelayMs > 0) || fallback === 'pending' || fallback === 'active';
+  const others = peer.presence === 'up' && isRace ? trustedDevices(state) : [];
+  const isUnproven = (name: string): boolean =>
+    isDoubted(fencing, name) || (others.includes(name) && !fencing.reportedOn?.has(name) && knowsPower(state, name));
+  askPower(state, devices.map(({ name }) => name).filter(isUnproven));
 }
 
 export function askAboutLatePeer(state: NodeState): void {

@@ -18,6 +18,7 @@ import { hasDisabledDevices } from './policy.ts';
 import { trustedDevices } from './power.ts';
 import { canResetByWatchdog, isResetOverdue } from './self-reset.ts';
 import type { FenceAction } from './settings.ts';
+import { awaitsDoubtedDevice } from './wrong-outlet.ts';
 
 const messageType = 'pbfence';
 /** The limit of the field `why`, which tells the peer why its request to be fenced has failed. */
@@ -39,7 +40,8 @@ export function orderFencing(
   if (node !== options.peer)
     return refuse({ code: 'node-unknown', fields: { node, nodes: `${options.self} ${options.peer}` } });
   if (!takesOrders(state)) return refuse({ code: 'not-a-member', fields: { stage: stageOf(state) } });
-  if (options.fencing === undefined || (trustedDevices(state).length === 0 && !canResetByWatchdog(state)))
+  const hasDevice = trustedDevices(state).length > 0 || awaitsDoubtedDevice(state);
+  if (options.fencing === undefined || (!hasDevice && !canResetByWatchdog(state)))
     return refuse({ code: 'fence-order-no-device', fields: { node } });
   if (fencing.ordered !== undefined) return refuse({ code: 'fence-order-under-way', fields: { node } });
   // The running request may have made attempts already. Only later ones count toward the order, which fails once each
@@ -70,7 +72,7 @@ export function settleOrder(state: NodeState): void {
   if (!takesOrders(state)) return endOrder(state, { code: 'not-a-member', fields: { stage: stageOf(state) } });
   if (isIntentOverdue(state)) return endOrder(state, { code: 'fence-order-crossed', fields: { node: options.peer } });
   if (phase === 'waiting' && trustedDevices(state).length === 0) {
-    if (state.lease !== undefined && !isResetOverdue(state)) return;
+    if (awaitsDoubtedDevice(state) || (state.lease !== undefined && !isResetOverdue(state))) return;
     const detail =
       fencing.lastFailure ??
       (state.lease === undefined ? 'no device is usable' : 'no reset by its watchdog was confirmed');

@@ -19,12 +19,12 @@ import { cutsOnlyStorage } from '../storage-access.ts';
 import { distrustDevice, distrustedDevices } from './devices.ts';
 import type { FencingReport, FencingRule, PeerFencingReport } from './fencing-report.ts';
 import { abilities } from './fencing-report.ts';
-import { healthOf, needsEnforcement, type PairRule } from './fencing-state.ts';
+import { healthOf, isDoubted, needsEnforcement, type PairRule } from './fencing-state.ts';
 import { intentFields, readIntent } from './intent-report.ts';
 import { fencingPolicyOf, hasDisabledDevices, isFencingDisabled, type PolicySettings } from './policy.ts';
 import { readSbdFields, sbdFields, sbdObstacleOf } from './sbd.ts';
 import { readUnfencingField, unfencingFields } from './unfencing.ts';
-import { readWrongOutlet, wrongOutletFields } from './wrong-outlet.ts';
+import { doubt, isWrongOutlet, mayReportPower, readWrongOutlet } from './wrong-outlet.ts';
 
 /**
  * Describes the best device. `unasked`: not probed yet. `lied`: it confirmed a fencing that did not happen. `none`:
@@ -43,6 +43,8 @@ export function ownFencingReport(state: NodeState): FencingReport {
   const health = general.map(({ name }) => ({
     name,
     ...healthOf(state.fencing, name),
+    ...(isDoubted(state.fencing, name) && healthOf(state.fencing, name).state === 'ok' ? { state: 'unknown' } : {}),
+    ...(isWrongOutlet(state, name) ? { state: 'lied' } : {}),
     // An SBD device answers even if no daemon would read its messages.
     ...(sbdObstacleOf(state, name) === undefined ? {} : { state: 'failing' }),
   }));
@@ -71,7 +73,6 @@ export function fencingFields(state: NodeState): Field[] {
 const deviceFields = (state: NodeState): Field[] => [
   ...sbdFields(state),
   ...unfencingFields(state),
-  ...wrongOutletFields(state),
   ...intentFields(state),
 ];
 
@@ -197,7 +198,8 @@ export function liftRuleIfDisabled({ options, fencing }: NodeState, before?: Pol
 /** Writes the rule to disk if it has changed. Called at the end of a step. */
 export function recordRule(state: NodeState): void {
   const { fencing } = state;
-  const content = ruleRecord(needsProof(state), distrustedDevices(state), needsEnforcement(fencing));
+  const doubted = [...(fencing.doubtedSinceUs?.keys() ?? [])];
+  const content = ruleRecord(needsProof(state), distrustedDevices(state), needsEnforcement(fencing), doubted);
   if (content === fencing.ruleRecorded) return;
   fencing.ruleRecorded = content;
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: 'fencing-rule.json', content });
@@ -208,14 +210,29 @@ export function recordRule(state: NodeState): void {
  * confirmation.
  */
 export function adoptRule(state: NodeState, rule: FencingRule | undefined): void {
+  const { fencing, awaitsCib } = state.options;
+  // The pair has run without fencing, so these devices were added while the daemon was stopped.
+  if (rule?.needsProof !== true && (state.fencing.storedPeerGeneration ?? 0) > 0 && !isFencingDisabled(state.options))
+    for (const { name } of fencing?.devices ?? []) if (mayReportPower(state, name)) doubt(state, name);
   if (rule === undefined) return;
   const isEnforced = rule.needsEnforcement === true;
   state.fencing.pairRule = rule.needsProof ? proofRule(isEnforced) : { kind: 'silence' };
-  state.fencing.ruleRecorded = ruleRecord(rule.needsProof, rule.liars, isEnforced);
+  state.fencing.ruleRecorded = ruleRecord(rule.needsProof, rule.liars, isEnforced, rule.doubted ?? []);
   liftRuleIfDisabled(state);
   for (const device of rule.liars)
-    if (state.options.fencing?.devices.some(({ name }) => name === device) === true) distrustDevice(state, device);
+    if (awaitsCib === true || fencing?.devices.some(({ name }) => name === device)) distrustDevice(state, device);
+  for (const device of rule.doubted ?? []) doubt(state, device);
 }
 
-const ruleRecord = (proof: boolean, distrusted: readonly string[], isEnforced: boolean): string =>
-  JSON.stringify({ needsProof: proof, liars: distrusted, needsEnforcement: isEnforced || undefined });
+const ruleRecord = (
+  proof: boolean,
+  liars: readonly string[],
+  isEnforced: boolean,
+  doubted: readonly string[],
+): string =>
+  JSON.stringify({
+    needsProof: proof,
+    liars,
+    needsEnforcement: isEnforced || undefined,
+    doubted: doubted[0] && doubted,
+  });

@@ -10,11 +10,10 @@ import { arm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
 import type { NodeState } from '../state.ts';
 import { cutsOnlyStorage, hasStorageAccess } from '../storage-access.ts';
-import { healthOf, isOrderedByOperator } from './fencing-state.ts';
+import { healthOf, isDoubted, isOrderedByOperator } from './fencing-state.ts';
 import { isFencingDisabled } from './policy.ts';
 import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
 import type { FencePower } from './settings.ts';
-import { noteOutlet } from './wrong-outlet.ts';
 
 /** The interval between polls while this node waits for the peer. It doubles from the first value to the longest. */
 const pollFirstUs = 2 * usPerSecond;
@@ -26,8 +25,8 @@ const timer = 'fencing look';
 
 /**
  * Returns the usable devices. One that confirmed the fencing of a peer that was in fact alive (`lied`) is excluded
- * until the administrator runs a cleanup. An SBD device needs the peer's `sbd` daemon, and a storage device needs this
- * node's own access to the storage.
+ * until the administrator runs a cleanup, and a doubted one until it reports the peer as on. An SBD device needs the
+ * peer's `sbd` daemon, and a storage device needs this node's own access to the storage.
  */
 export function trustedDevices(state: NodeState): string[] {
   const devices = state.options.fencing?.devices ?? [];
@@ -36,6 +35,7 @@ export function trustedDevices(state: NodeState): string[] {
     .filter(
       (name) =>
         healthOf(state.fencing, name).state !== 'lied' &&
+        !isDoubted(state.fencing, name) &&
         sbdObstacleOf(state, name) === undefined &&
         (hasStorageAccess(state) || !cutsOnlyStorage(state, name)),
     );
@@ -102,7 +102,6 @@ export function powerAnswered(state: NodeState, device: string, answer: FencePow
   fencing.confirmation?.answers?.set(device, is);
   if (is === 'unknown') return;
   fencing.power = { is, device, repliedUs: state.nowUs };
-  noteOutlet(state, device, is);
   if (is === 'on') fencing.reportedOn?.add(device);
   if (fencing.reportedOn?.has(device) !== false) fencing.lateQuery?.answers.set(device, is);
 }

@@ -50,6 +50,8 @@ export interface FenceDeviceSettings {
   readonly agentTimeoutMs?: number;
   /** The configuration shows that the device leaves its target running, without access to the shared storage. */
   readonly cutsOnlyStorage?: true;
+  /** The device is a fence agent, so it can be asked for the power (wrong-outlet.ts). */
+  readonly hasPowerQuery?: true;
   /** See first-device.ts. */
   readonly skipsSilentDevices?: true;
 }

@@ -11,7 +11,7 @@ import type { NodeState } from '../state.ts';
 import { needsEnforcement } from './fencing-state.ts';
 import { hasLeftResourcesRunning } from './maintenance.ts';
 import { fencingPolicyOf } from './policy.ts';
-import { canAttempt } from './power.ts';
+import { canAttempt, trustedDevices } from './power.ts';
 import { lastPeerGeneration } from './predecessor.ts';
 
 /** Returns whether a lost peer is not fenced, because this node lacks the vote or a device. An order is carried out. */
@@ -37,6 +37,8 @@ export function proofByWitness(state: NodeState): FenceProof | undefined {
   const enforcement = lease?.isValid === true ? lease.peerEndedBy : undefined;
   if (enforcement === undefined || peer.presence === 'up' || hasLeftResourcesRunning(state)) return undefined;
   if (enforcement === 'none' && !acceptsUnenforced(state)) return undefined;
+  // The enforcement stands still on a guest that its hypervisor has locked or saved.
+  if (canAttempt(state) && trustedDevices(state).includes(fencing.resumableBy ?? '')) return undefined;
   // Unmanaged resources outlive a lease, so a device that is at work may finish first.
   const isDeviceAtWork = fencing.attempt !== undefined && fencing.lastFailure === undefined;
   if (isDeviceAtWork && unmanagedAtPeer(state).length > 0) return undefined;

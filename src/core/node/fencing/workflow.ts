@@ -29,7 +29,7 @@ import { cutsOnlyStorage } from '../storage-access.ts';
 import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
 import { awaitsDevices, deviceWaitMs, skipsDeviceWait } from './device-wait.ts';
 import { noteHealth } from './devices.ts';
-import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
+import { type FenceAttempt, type FencePhase, fencePhaseOf, noteResumable, type SeenPower } from './fencing-state.ts';
 import { firstDeviceOf } from './first-device.ts';
 import { beginToAct, endIntent, mustYield } from './intent.ts';
 import { askAgainIfPeerWasOn, isLatePeerOff } from './late-peer.ts';
@@ -48,6 +48,7 @@ import { settleSickPeer } from './sick-peer.ts';
 import { fencesUnresponsivePeer } from './unenforced-peer.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
 import { isLeftToWitness, proofByWitness } from './witness.ts';
+import { awaitsDoubtedDevice, settleDoubts } from './wrong-outlet.ts';
 
 /** The number of past attempts that are kept for display. */
 const historyMax = 32;
@@ -63,6 +64,7 @@ type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }
 
 /** Advances the fence request according to its phase. */
 export function settleFencing(state: NodeState): void {
+  settleDoubts(state);
   settleSickPeer(state);
   // An attempt that was cancelled may still switch the peer off. This maintains the alarm that warns of it.
   settleCancelledAttempt(state);
@@ -92,6 +94,7 @@ export function resetFencing(state: NodeState): void {
   const { fencing } = state;
   endAlarm(state, 'waiting-for-peer');
   fencing.power = undefined;
+  delete fencing.resumableBy;
   fencing.powerPolls = 0;
   fencing.contradictedUs = undefined;
   const phase = fencePhaseOf(fencing);
@@ -147,8 +150,9 @@ function awaitReset(state: NodeState, attempt: FenceAttempt, code: string, msgwa
 function takeResult(
   state: NodeState,
   attempt: FenceAttempt,
-  { outcome, verified, detail }: Pick<EventOf<'fenceResult'>, 'outcome' | 'verified' | 'detail'>,
+  { outcome, verified, detail, mayResume }: Omit<EventOf<'fenceResult'>, 'type' | 'nowUs' | 'attempt'>,
 ): void {
+  noteResumable(state.fencing, attempt.device, mayResume);
   // A live peer may have announced the end of its `sbd` daemon during the attempt.
   if (sbdObstacleOf(state, attempt.device) !== undefined)
     return attemptEnded(state, attempt, 'failed', false, 'the sbd daemon of the peer is no longer known to run');
@@ -400,6 +404,7 @@ function skipDelay(state: NodeState): void {
 }
 
 function withoutDevice(state: NodeState): void {
+  if (awaitsDoubtedDevice(state)) return endIntent(state);
   // A peer that is in contact must be fenced because of a failure or an order, and can reset itself.
   if (canResetByWatchdog(state)) {
     endAlarm(state, 'fencing-no-watchdog');
@@ -446,7 +451,7 @@ function settleAttempting(state: NodeState): void {
   state.fencing.attempt = undefined;
   if (attempt.earlySuccess !== undefined)
     return takeResult(state, attempt, { outcome: 'confirmed', verified: false, ...attempt.earlySuccess });
-  attemptEnded(state, attempt, 'unknown', false, 'no answer');
+  takeResult(state, attempt, { outcome: 'unknown', verified: false, detail: 'no answer' });
   // The end of the lease may have waited for this attempt.
   settleLeaseEnd(state);
 }

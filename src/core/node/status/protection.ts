@@ -15,7 +15,6 @@ import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { ownFencingReport } from '../fencing/pair-rule.ts';
 import { hasDisabledDevices, isFencingDisabled } from '../fencing/policy.ts';
 import { hasPowerAgain } from '../fencing/power.ts';
-import { wrongOutletOfPair } from '../fencing/wrong-outlet.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
@@ -158,8 +157,9 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
   // This node can fence the peer, but nothing shows that the peer could fence this node.
   if (theirs.ability === 'untold')
     return { state: 'UNPROTECTED', code: 'protection-peer-untold', fields: { peer, self } };
-  const outlet = wrongOutletOfPair(state);
-  if (outlet !== undefined) return { state: 'UNPROTECTED', code: 'protection-wrong-outlet', fields: outlet };
+  const device = state.fencing.wrongOutletAtPeer;
+  if (device !== undefined)
+    return { state: 'UNPROTECTED', code: 'protection-wrong-outlet', fields: { device, node: peer, other: self } };
   return storageProtection(state) ?? { state: 'PROTECTED', code: 'protection-fenced', fields: { peer, self } };
 }
 

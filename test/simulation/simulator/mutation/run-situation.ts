@@ -44,6 +44,11 @@ const actions: Readonly<Record<string, Action>> = {
   'waits-for-all': (machine) =>
     machine.write({ ...machine.files, fencing: { ...machine.files.fencing!, waitForAll: true } }),
   'loses-device': ({ world, name }) => world.fences.unreachable.add(`${name}/fence0`),
+  /** A reload makes its device control a machine outside the pair. */
+  'gets-foreign-device'(machine) {
+    machine.world.fences.foreign.add(`${machine.name}/fence0`);
+    machine.writeFenceLines({ ...machine.fenceLines, areNew: true });
+  },
   'loses-witness': ({ world, index }) => world.witness!.lostRequests[index]!++,
   /** Delivers the last datagram again, with another sequence number under the same signature. */
   'gets-forgery'(machine) {

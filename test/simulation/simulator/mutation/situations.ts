@@ -92,6 +92,15 @@ export const situations = {
     script: 'at 3s node1 loses-device; at 3s node2 loses-device; at 3s cut; until 9s',
   },
   'fencing: a partition with slow devices': { fencing: slowFencing, script: 'at 3s cut; until 6s' },
+  'fencing: a device controls another machine': {
+    fencing,
+    script: `${web}; at 2s node2 gets-foreign-device; at 3s node1 loses-device; at 3s cut; until 9s`,
+  },
+  'fencing: a device controls another machine, and its daemon restarts in a partition': {
+    fencing,
+    script: `${web}; at 2s node2 gets-foreign-device; at 3s node1 loses-device; at 3s cut; at 3s node2 kill-daemon
+      at 4s node2 start-daemon; until 12s`,
+  },
   'fencing: only one node has a device': { fencing: { ...fencing, onlyOn: 'node1' }, script: 'until 10s' },
   'fencing: a daemon restarts alone after a long pause': {
     fencing,

@@ -15,7 +15,11 @@ it.each<[string, string, Change[]]>([
   ['unknown', 'may change with the CIB', [health('ok'), awaitsCib]],
   ['unfit', 'has confirmed falsely', [health('lied')]],
   ['unfit', 'cuts only the storage', [storageDevice]],
-  ['unfit', 'switches the wrong outlet', [health('ok'), { fencing: { wrongOutlets: new Set(['ipmi']) } }]],
+  [
+    'unfit',
+    'switches the wrong outlet',
+    [health('failing'), { fencing: { doubtedSinceUs: new Map([['ipmi', 0]]), reportedOffUs: new Map([['ipmi', 0]]) } }],
+  ],
 ])('a device is %s if it %s', (fitness, _why, changes) => {
   expect(deviceFitness(nodeWith(...changes))).toBe(fitness);
 });

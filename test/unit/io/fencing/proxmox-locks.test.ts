@@ -2,7 +2,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { proxmox } from '../../../../src/admin/procedures/fencing/kinds/proxmox.ts';
 import { passwordCommandOf } from '../../../../src/io/fencing/proxmox-guest.ts';
 import { devicePassword, type MockMachine, proxmoxMock, serveMock } from '../../../support/fence-devices/mocks.ts';
@@ -52,21 +52,21 @@ describe('a hibernated guest', () => {
     ['off', { pcmk_off_action: 'reboot' }],
   ])('is neither started nor confirmed by the action %s with %o', async (action, more) => {
     const { bench } = await guest(false, hibernated(), more);
-    expect(await bench.fence(action)).toMatchObject({ outcome: 'failed', detail: remedy });
-    expect(bench.lines('actions')).toEqual([]);
+    expect(await bench.fence(action)).toMatchObject({ outcome: 'failed', detail: remedy, mayResume: true });
+    expect(bench.lines('actions').filter((name) => name !== 'status')).toEqual([]);
   });
 
   it.each([hibernated(), { vmstate: 'left:by-qm-unlock' }, { lock: 'rollback' }])(
     'is not reported as off, and not powered on, with %o',
     async (config) => {
       const { bench, ask } = await guest(false, config);
-      expect(await ask({ power: true })).toMatchObject({ power: 'unknown', detail: remedy });
+      expect(await ask({ power: true })).toMatchObject({ power: 'unknown', detail: remedy, mayResume: true });
       expect(await ask({ switchOn: true })).toMatchObject({ ok: false, detail: remedy });
       expect(bench.lines('actions')).toEqual(['status']);
     },
   );
 
-  it('is fenced and boots anew if the account may delete its memory', async () => {
+  it('is fenced and stays off if the account may delete its memory', async () => {
     const config = hibernated();
     const { bench, ask } = await guest(false, config, { login: 'owner@pve' });
     await ask({ power: true });
@@ -74,7 +74,8 @@ describe('a hibernated guest', () => {
     expect(config).toEqual(hibernated());
     expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: true });
     expect(config).toEqual({});
-    await vi.waitFor(() => expect(bench.lines('actions')).toContain('on'), 60_000);
+    await bench.probe();
+    expect(bench.lines('actions')).not.toContain('on');
   });
 
   it('is not started by the test of the rights or the reset test', async () => {
@@ -87,10 +88,10 @@ describe('a hibernated guest', () => {
 describe('a locked guest', () => {
   const lock = expect.stringMatching(/the lock "backup".*"qm unlock 101"/);
 
-  it('makes the attempt fail with the lock and the remedy', async () => {
+  it('makes the attempt fail before its timeout, with the lock and the remedy', async () => {
     const { bench } = await guest(true, { lock: 'backup' });
     bench.useClock(() => 0);
-    expect(await bench.fence('off', 1999)).toMatchObject({ outcome: 'failed', detail: lock });
+    expect(await bench.fence('off')).toMatchObject({ outcome: 'failed', detail: lock, mayResume: true });
     expect(bench.lines('actions')).toEqual([]);
   });
 
@@ -129,7 +130,7 @@ it('powers off a guest that cannot be read, but confirms nothing, and fails the 
   expect(await bench.probe()).toMatchObject({ ok: false, detail });
   expect(await bench.fence('reset')).toMatchObject({ outcome: 'unknown', detail });
   expect(await ask({ switchOn: true })).toMatchObject({ ok: false });
-  expect(bench.lines('actions')).toEqual(['monitor', 'off', 'status']);
+  expect(bench.lines('actions')).toEqual(['monitor', 'status', 'off', 'status']);
 });
 
 it('powers a guest on although the first reading fails', async () => {
@@ -151,7 +152,7 @@ it.each([
   const detail = expect.stringContaining('needs a shell');
   expect(await bench.probe()).toMatchObject({ ok: false, detail });
   expect(await bench.fence('reset')).toMatchObject({ outcome: 'unknown', detail });
-  expect(bench.lines('actions')).toEqual(['monitor', 'off', 'status']);
+  expect(bench.lines('actions')).toEqual(['monitor', 'status', 'off', 'status']);
 });
 
 it('needs no shell for a password script with a letter outside ASCII', () => {

@@ -11,7 +11,7 @@ const prompt = 'pairbeat-fencing:';
 /**
  * The agent reports as off every answer that it does not know, and also a guest that continues elsewhere or later.
  * This function stands for `virsh` in its session. It passes only real states, and lists no guest that has migrated.
- * A restart of libvirt turns the reason `migrated` into `unknown`.
+ * It also lists a saved guest as `saved/NAME`. A restart of libvirt turns the reason `migrated` into `unknown`.
  */
 const strictVirsh = `() { case $1 in
 domstate) case $(command virsh domstate --reason "$2" 2>/dev/null) in
@@ -21,8 +21,10 @@ domstate) case $(command virsh domstate --reason "$2" 2>/dev/null) in
   *) echo "error: the state is unknown" ;;
   esac ;;
 list) command virsh list --all | while read -r id name state; do
-  [[ $id = - && $(command virsh domstate --reason "$name") =~ migrated|unknown ]] || echo "$id $name $state"
-  done ;;
+  reason=$([[ $id = - ]] && command virsh domstate --reason "$name")
+  [[ $reason =~ migrated|unknown ]] || echo "$id $name $state"
+  [[ $reason =~ saved ]] && for word in "$name" $(command virsh domuuid "$name"); do echo "- saved/$word shut off"; done
+  done; true ;;
 *) command virsh "$@" ;;
 esac; }`;
 

@@ -12,7 +12,7 @@ const programs = {
   ...libvirt.scripts,
   ssh: '#!/bin/sh\nexec sh -c "$2"\n',
   virsh:
-    '#!/bin/sh\necho Authorization not available >&2\n[ "$1" = list ] && printf " Id Name State\\n - web shut off\\n" || echo "$STATE"\n',
+    '#!/bin/sh\necho Authorization not available >&2\n[ "$1" = list ] && printf " Id Name State\\n - web shut off\\n" || { [ "$1" = domuuid ] && echo 12-34 || echo "$STATE"; }\n',
 };
 for (const [name, text] of Object.entries(programs)) writeFileSync(join(folder, name), text, { mode: 0o700 });
 
@@ -34,6 +34,10 @@ it.each([
   ['', /^error:/],
 ])('gives the agent a safe answer for the state "%s"', (state, answer) => {
   expect(answerTo('virsh domstate web', state)).toMatch(answer);
+});
+
+it('also lists a saved guest under a mark, by its name and its UUID', () => {
+  expect(answerTo('virsh list --all', 'shut off (saved)')).toMatch(/- saved.web shut off\n- saved.12-34 shut off$/);
 });
 
 it('lists a guest that is off, but not one that has migrated', () => {

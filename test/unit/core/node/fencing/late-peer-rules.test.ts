@@ -27,7 +27,9 @@ const answered = (power: FencePower): Change => ({
 
 it('asks about a live peer only a power device that has never reported it as on', () => {
   const queries = (...changes: Change[]) => after(askAboutLivePeer, ...changes).effects.length;
-  expect([queries(delayed), queries({ fencing: { wrongOutlets: new Set(['ipmi']) } }), queries()]).toEqual([1, 1, 0]);
+  expect([queries(delayed), queries({ fencing: { doubtedSinceUs: new Map([['ipmi', 0]]) } }), queries()]).toEqual([
+    1, 1, 0,
+  ]);
   expect(queries(delayed, storageDevice)).toBe(0);
   expect(queries(delayed, { fencing: { reportedOn: new Set(['ipmi']) } })).toBe(0);
 });

@@ -1,7 +1,6 @@
 /** The node that would wait for `fence_delay` asks its devices about a late peer, and skips the delay if that is off. */
 
 import { expect, it } from 'vitest';
-import { protectionOf } from '../../../../../src/core/node/status/protection.ts';
 import { fencing, hasLogged, type Pair, pairWith } from './fenced-pair.ts';
 
 const delayMs = 3000;
@@ -142,15 +141,4 @@ it.each([
   pair.power = () => 'off';
   pair.crash('node1').run(1000);
   expect(hasLogged(pair, 'node2', 'fence-delay-skipped')).toBe(isSkipped);
-});
-
-it('is UNPROTECTED on both nodes while a device reports a running node as off', () => {
-  const pair = watchWrongOutlet(pairWith({ delayMs, probeIntervalMs: 1000 }, 'off'));
-  const verdicts = () => Object.values(pair.members).map(({ engine }) => protectionOf(engine.node));
-  pair.boot('node1').boot('node2').run(1500);
-  const wrong = { state: 'UNPROTECTED', code: 'protection-wrong-outlet', fields: { node: 'node2', other: 'node1' } };
-  expect(verdicts()).toMatchObject([wrong, wrong]);
-  pair.power = () => 'on';
-  pair.run(1500);
-  expect(verdicts()).toMatchObject([{ state: 'PROTECTED' }, { state: 'PROTECTED' }]);
 });
