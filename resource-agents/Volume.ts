@@ -32,6 +32,12 @@ export const Volume = defineAgent({
       required: true,
       reloadable: true,
     },
+    sync: {
+      description: "Whether each write waits for both disks. The default is yes, unless the folder is a database's.",
+      type: 'boolean',
+      reloadable: true,
+    },
+    options: { description: 'Any of nosuid, nodev and noexec, or defaults. The default is those of the mount point.' },
   },
   argumentNames: [],
   check: (values) => settingsFault(settingsOf(values)),

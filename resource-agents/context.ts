@@ -167,6 +167,8 @@ export interface ResidentTools {
   processes(commands: readonly string[], users: readonly string[]): readonly ServiceProcess[];
   /** Returns the processes whose own mount namespace has this block device mounted. It returns none while the host has it. */
   foreignMounters(device: string): readonly number[];
+  /** Returns when the top level of a mounted file system last changed. The kernel keeps that in memory. */
+  modifiedMs(mountPoint: string): number | undefined;
   signal(pid: number, name: 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGCONT'): void;
 }
 

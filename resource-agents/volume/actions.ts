@@ -7,6 +7,7 @@ import { done, failed, notInstalled, notRunning } from '../define-agent.ts';
 import { attach } from './attach.ts';
 import { endUsers } from './end-users.ts';
 import { type Instance, isDone } from './instance.ts';
+import { adjustSync, mount } from './mount.ts';
 import { avoidsPeer, dropSilentPeer } from './silent-peer.ts';
 
 const retryUs = 10_000_000;
@@ -117,9 +118,10 @@ export async function monitor(instance: Instance): Promise<AgentResult> {
   // The status reports it, and the check of the file system needs a primary.
   if (instance.isDamaged()) return { exitCode: ocf.promoted };
   // After an error, the kernels of Debian 12 and 13 refuse all writes, but list the same options.
-  return errors > before || options.some((option) => ['ro', 'emergency_ro', 'shutdown'].includes(option))
-    ? failed('The file system accepts no more writes. "journalctl -k" shows why.')
-    : { exitCode: ocf.promoted };
+  if (errors > before || options.some((option) => ['ro', 'emergency_ro', 'shutdown'].includes(option)))
+    return failed('The file system accepts no more writes. "journalctl -k" shows why.');
+  if (!state.isSuspended) await adjustSync(instance);
+  return { exitCode: ocf.promoted };
 }
 
 /** The time at which an action gives up, so that it still ends within its timeout. */
@@ -160,7 +162,6 @@ async function becomePrimary(instance: Instance, before: DrbdState): Promise<Age
 }
 
 export async function promote(instance: Instance): Promise<AgentResult> {
-  const { minor, directory } = instance.settings;
   const state = instance.state();
   if (state === undefined) return failed('The instance is not started, so it cannot be promoted.');
   const promoted = isPrimary(state) ? done : await becomePrimary(instance, state);
@@ -168,7 +169,7 @@ export async function promote(instance: Instance): Promise<AgentResult> {
   instance.marker('force').erase();
   await instance.context.detach(() => instance.publishScore());
   if (instance.mountOptions().length > 0) return done;
-  const mounted = await instance.run('mount', '-t', 'ext4', '-o', 'errors=remount-ro', drbdDevice(minor), directory);
+  const mounted = await mount(instance);
   if (isDone(mounted)) noteMounted(instance);
   return mounted;
 }

@@ -6,6 +6,7 @@ export const volumeTaskMessages = {
     what: 'The command needs the ID or the folder of a volume[, and "{name}" is neither].',
     advice: 'The volumes are: {names}.',
   },
+  'volume-remounted': { what: '{directory} now has the mount option {option}, which suits its content or setting.' },
   'volume-not-running': {
     what: 'The volume {id} is not running on {node}.',
     advice: 'End a standby or a stop, or follow the advice of "pairbeat status". Then repeat the command.',

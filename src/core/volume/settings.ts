@@ -11,7 +11,14 @@ export interface VolumeSettings {
   readonly disks: Readonly<Record<string, string>>;
   /** The address of each node. */
   readonly hosts: Readonly<Record<string, string>>;
+  /** Without it, the folder's content decides. */
+  readonly sync?: string;
+  /** Without it, the volume has the restrictions of the file system that holds its mount point. */
+  readonly options?: string;
 }
+
+export const restrictionsIn = (mountOptions: readonly string[]): string[] =>
+  ['nosuid', 'nodev', 'noexec'].filter((option) => mountOptions.includes(option));
 
 /** These characters need no quotes in DRBD's file, in a unit or in a shell. */
 export const isPlainPath = (path: string): boolean =>
@@ -26,9 +33,10 @@ export const byNodeText = (values: Readonly<Record<string, string>>): string =>
     .join(' ');
 
 export function settingsOf(values: Readonly<Record<string, string | undefined>>): VolumeSettings {
-  const { directory = '', minor, port, uuid = '', secret = '', disks = '', hosts = '' } = values;
+  const { directory = '', minor, port, uuid = '', secret = '', disks = '', hosts = '', sync, options } = values;
   const numbers = { minor: Number(minor || Number.NaN), port: Number(port) };
-  return { directory, ...numbers, uuid, secret, disks: byNode(disks), hosts: byNode(hosts) };
+  const optional = { ...(sync && { sync }), ...(options && { options }) };
+  return { directory, ...numbers, uuid, secret, disks: byNode(disks), hosts: byNode(hosts), ...optional };
 }
 
 export const parametersOf = (settings: VolumeSettings): Record<string, string> => ({
@@ -40,15 +48,8 @@ export const parametersOf = (settings: VolumeSettings): Record<string, string> =
 });
 
 /** Returns a sentence about the first invalid parameter. */
-export function settingsFault({
-  directory,
-  minor,
-  port,
-  uuid,
-  secret,
-  disks,
-  hosts,
-}: VolumeSettings): string | undefined {
+export function settingsFault(settings: VolumeSettings): string | undefined {
+  const { directory, minor, port, uuid, secret, disks, hosts, options = 'defaults' } = settings;
   const hasTwo = (values: object, isValid: (value: string) => boolean): boolean =>
     Object.keys(values).length === 2 &&
     Object.entries(values).every(([node, value = '']) => /^[\w.-]+$/.test(node) && node in disks && isValid(value));
@@ -60,6 +61,7 @@ export function settingsFault({
     [/^\w{16,63}$/.test(secret), 'secret must have 16 to 63 letters and digits.'],
     [hasTwo(disks, isPlainPath), 'disks must be NODE=DEVICE for both nodes.'],
     [hasTwo(hosts, (ip) => /^[\da-f:.]+$/i.test(ip)), 'hosts must be NODE=ADDRESS for both nodes.'],
+    [/^((nosuid|nodev|noexec|defaults)(,|$))+$/.test(options), 'options takes nosuid, nodev and noexec, or defaults.'],
   ];
   return rules.find(([holds]) => !holds)?.[1];
 }

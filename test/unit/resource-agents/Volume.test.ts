@@ -18,6 +18,8 @@ const scoreFile = '/run/known/reboot/node1/master-data';
 class Node {
   readonly files = new Map<string, string>();
   commands: string[] = [];
+  /** The commands that only read the folder or its mount. */
+  queries: string[] = [];
   readonly effects: Record<string, () => unknown> = {
     mount: () => this.files.set(mountFile, 'rw\n'),
     mountpoint: () => false,
@@ -38,6 +40,8 @@ class Node {
   outputs: Record<string, string> = {};
   health = {};
   foreignMounters: number[] = [];
+  modifiedMs = 0;
+  parameters: Record<string, string> = volumeParameters;
   readonly killed: number[] = [];
   readonly #memory = new Map<string, object>();
 
@@ -65,6 +69,7 @@ class Node {
     if (program === 'drbdadm') expect(words.slice(0, 2)).toEqual(['--config-file', ownFile]);
     const args = program === 'drbdadm' ? words.slice(2) : words;
     if (program === 'attrd_updater') this.files.set(`/run/known/reboot/node1/${args[1]}`, args[3]!);
+    else if (program.startsWith('find')) this.queries.push(program);
     else this.commands.push([program, ...args].join(' '));
     const hasFailed = (this.effects[`${program} ${args[0]}`] ?? this.effects[program])?.() === false;
     const output = (program === 'drbdmeta' ? this.uuids[args[2]!] : this.outputs[program]) ?? '';
@@ -72,7 +77,7 @@ class Node {
   }
 
   async perform(action: string): Promise<number> {
-    this.commands = [];
+    [this.commands, this.queries] = [[], []];
     const machine = {
       node: 'node1',
       resource: 'data',
@@ -80,6 +85,7 @@ class Node {
         runDir: '/run',
         program: () => ({ file: 'node', args: ['handler', 'data'] }),
         foreignMounters: () => this.foreignMounters,
+        modifiedMs: () => this.modifiedMs,
         signal: (pid: number) => this.killed.push(pid),
       }),
       hostHealth: () => this.health,
@@ -95,7 +101,8 @@ class Node {
     };
     const context = {
       machine,
-      parameters: volumeParameters,
+      parameters: this.parameters,
+      log: () => {},
       timeoutMs: 120_000,
       withLock: (_: string, work: () => unknown) => work(),
       detach: (task: () => unknown) => task(),
@@ -123,7 +130,7 @@ it('takes over from a fenced primary without waiting until DRBD notices', async 
   expect(node.commands).toEqual([
     'drbdadm disconnect --force pairbeat-100',
     'drbdsetup primary 100',
-    'mount -t ext4 -o errors=remount-ro /dev/drbd100 /srv/data',
+    'mount -t ext4 -o errors=remount-ro,sync /dev/drbd100 /srv/data',
   ]);
   expect([await node.perform('monitor'), node.score]).toEqual([ocf.promoted, '2000']);
 });
@@ -183,7 +190,7 @@ it('starts no process in an idle monitor', async () => {
   const node = new Node(serving);
   await node.perform('monitor');
   node.effects['attrd_updater'] = () => expect.fail('The score has not changed.');
-  expect([await node.perform('monitor'), node.commands]).toEqual([ocf.promoted, []]);
+  expect([await node.perform('monitor'), node.commands, node.queries]).toEqual([ocf.promoted, [], []]);
 });
 
 it('protects the mount point, and attaches a late disk, but never a disk that has failed', async () => {
@@ -505,3 +512,55 @@ it.each(['', 'ro\n', 'rw\nerrors=remount-ro\nemergency_ro\n'])(
     expect(await node.perform('monitor')).toBe(ocf.generic);
   },
 );
+
+const remounts = ({ commands }: Node): string[] => commands.flatMap((line) => /remount,\w+|^sync/.exec(line) ?? []);
+
+it.each([
+  [{}, 'rw,nosuid,noexec,relatime', 'sync,nosuid,noexec'],
+  [{ options: 'nodev' }, 'rw,noexec', 'sync,nodev'],
+  [{ options: 'defaults' }, 'rw,noexec', 'sync'],
+  [{ sync: 'no' }, 'rw,nosuid', 'nosuid'],
+])('with %o, on a file system with %s, mounts with %s', async (parameters, around, options) => {
+  const node = new Node(replica);
+  Object.assign(node, { parameters: { ...volumeParameters, ...parameters }, outputs: { findmnt: around } });
+  await node.perform('promote');
+  expect(node.commands.at(-1)).toBe(`mount -t ext4 -o errors=remount-ro,${options} /dev/drbd100 /srv/data`);
+});
+
+it('refuses a mount option that could lose writes', () => {
+  expect(Volume.validate({ ...volumeParameters, options: 'nosuid,nobarrier' }).ok).toBe(false);
+});
+
+it.each([
+  [{}, 'rw', 'other\n', ['remount,sync', 'sync']],
+  [{}, 'rw', '', ['remount,sync', 'sync']],
+  [{}, 'rw,sync', 'database\n', ['remount,async']],
+  [{}, 'rw,sync', 'other\n', []],
+  [{}, 'ro', 'other\n', []],
+  [{ sync: 'no' }, 'rw,sync', 'other\n', ['remount,async']],
+  [{ sync: 'yes' }, 'rw', 'database\n', ['remount,sync', 'sync']],
+])('with %o, corrects a mount that has %s and holds %j by %j', async (parameters, findmnt, find, expected) => {
+  const node = new Node(serving);
+  Object.assign(node, { parameters: { ...volumeParameters, ...parameters }, outputs: { findmnt, find } });
+  expect([await node.perform('monitor'), remounts(node)]).toEqual([ocf.promoted, expected]);
+});
+
+it.each([
+  ['at once, if its top level has changed', { modifiedMs: 1 }],
+  ['after a minute otherwise', { us: 60e6 }],
+])("turns sync on for a database's folder that has gained other content: %s", async (_, change) => {
+  const node = new Node(serving);
+  node.outputs = { findmnt: 'rw', find: 'database\n' };
+  await node.perform('monitor');
+  expect(remounts(node)).toEqual([]);
+  Object.assign(node, change).outputs['find'] = 'database\nother\n';
+  await node.perform('monitor');
+  expect(remounts(node)).toEqual(['remount,sync', 'sync']);
+});
+
+it('keeps sync if the search of the folder fails halfway', async () => {
+  const node = new Node(serving);
+  node.outputs = { findmnt: 'rw,sync', find: 'database\n' };
+  node.effects['find'] = () => false;
+  expect([await node.perform('monitor'), remounts(node)]).toEqual([ocf.promoted, []]);
+});

@@ -75,6 +75,7 @@ export function fakeMachine(
       ask: async () => '',
       processes: () => [],
       foreignMounters: () => [],
+      modifiedMs: () => 0,
       signal: () => undefined,
     }),
     httpGet: async (url) => ask(url),

@@ -20,7 +20,7 @@ import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
 import type { TaskCheck } from '../runner/task.ts';
 import { type Disk, logicalVolumePath, sizeText } from '../volume/disks.ts';
 import { dockerObstacle } from '../volume/docker.ts';
-import { type Content, measureFolder } from '../volume/folder.ts';
+import { type Content, measureFolder, restrictionsAt } from '../volume/folder.ts';
 import { type HostSurvey, volumeSteps } from '../volume/host-steps.ts';
 import { planLink } from './link.ts';
 import type { DiskRequest, VolumePlan, VolumeRequest } from './plan.ts';
@@ -101,7 +101,7 @@ function alreadyAdded(
   const clone = findDefinition(cib, volume.clone);
   if (user !== undefined && clone?.kind === 'clone' && !followsPrimary(cib, user, { clone }))
     return failure('service-elsewhere', { name: directory, id, with: user });
-  const line = `${directory} is already the volume ${id}. Nothing was changed. "pairbeat volume" shows its disks, and can grow or replace them.`;
+  const line = `${directory} is already the volume ${id}. Nothing was changed. "pairbeat volume" shows its disks, and can grow or replace them. "crm resource param ${id} set sync no" has the effect of --no-sync.`;
   return success({ unchanged: { lines: [line], data: { id, directory } } });
 }
 
@@ -196,6 +196,7 @@ export async function checkVolume(pair: RunningPair, request: VolumeRequest): Pr
   const link = await planLink(pair, cluster, port);
   if (!link.ok) return link;
   const perNode = (values: readonly string[]) => Object.fromEntries(nodes.map((node, side) => [node, values[side]!]));
+  const options = restrictionsAt(directory);
   const settings = {
     directory,
     minor,
@@ -204,6 +205,8 @@ export async function checkVolume(pair: RunningPair, request: VolumeRequest): Pr
     secret: randomBytes(24).toString('hex'),
     disks: perNode(disks.value.map(({ path }) => path)),
     hosts: perNode(link.value.addresses),
+    ...(request.sync === false && { sync: 'no' }),
+    ...(options !== '' && { options }),
   };
   return success({
     plan: {

@@ -14,6 +14,7 @@ export interface VolumeRequest {
   readonly disk: DiskRequest;
   readonly with?: string | undefined;
   readonly name?: string | undefined;
+  readonly sync?: boolean | undefined;
 }
 
 export interface VolumePlan {
@@ -64,6 +65,9 @@ export function describePlan(plan: VolumePlan): Summary {
         ? `${directory} does not exist on ${here}, so the volume begins empty. Check the path if you expect data there. Anything at that path on ${there} is kept in ${kept}.`
         : `The content on ${here} is copied (${sizeText(content.bytes)} in ${content.files} files and folders). The content on ${there} is not used. Both hosts keep their original in ${kept}.`,
       `T${userText(plan).slice(1)} stops for about ${duration} while the copy is verified, if the disks read 100 MB/s. Until then it cannot fail over, because only ${here} has the data.`,
+      settings.sync === undefined
+        ? "Each write waits for both disks, unless the folder holds only a database's data."
+        : 'Only the writes that a program has synced survive a power cut, because of --no-sync.',
       `DRBD replicates between ${hosts[here]} and ${hosts[there]}, on TCP port ${port}. The hosts authenticate each other, but the traffic is not encrypted.`,
     ],
     data: { id, directory, with: user, disks, hosts, port, bytes, kept, stopSeconds: seconds, isEncrypted: false },

@@ -40,9 +40,11 @@ export function stagingOf({ id, settings, content }: VolumePlan, context: TaskCo
   const { pair, interrupted, progress } = context;
   const { directory, minor, uuid } = settings;
   const [here, there] = pair.nodes;
-  const target = `${pair.directories.runDir}/volume/new`;
+  // The mount hides the mode of its own folder, so the parent keeps other users out.
+  const target = `${pair.directories.runDir}/volume-staging/new`;
   const isMounted = (): boolean => existsSync(target) && statSync(target).dev !== statSync(dirname(target)).dev;
-  const mount = (): Promise<Result<unknown>> => runProgram(['mount', '-t', 'ext4', drbdDevice(minor), target]);
+  const mount = (): Promise<Result<unknown>> =>
+    runProgram(['mount', '-t', 'ext4', '-o', 'nosuid,nodev,noexec', drbdDevice(minor), target]);
   const unmount = async (): Promise<Result<unknown>> => (isMounted() ? runProgram(['umount', target]) : success(''));
   const drbdIs = async (test: typeof isInSync): Promise<Result<unknown>> => {
     const state = readDrbdState(minor);

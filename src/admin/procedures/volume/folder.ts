@@ -3,6 +3,7 @@ import { existsSync, lstatSync, opendirSync, readFileSync, readlinkSync, realpat
 import { basename, dirname, join, relative } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
+import { restrictionsIn } from '../../../core/volume/settings.ts';
 import { makeDirectoryDurably, removeEmptyDirectoryDurably, renameDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { foreignParent } from '../../../io/files/path-writers.ts';
@@ -39,6 +40,10 @@ export function checkFolder(node: string, directory: string): Result<void> {
   const reason = obstacleAt(directory);
   return reason === undefined ? success(undefined) : failure('volume-folder-unsuitable', { node, directory, reason });
 }
+
+/** Returns the restrictions of the file system that holds the folder, such as `nosuid,nodev`. */
+export const restrictionsAt = (directory: string): string =>
+  restrictionsIn(mountOf(parseMounts(textAt('/proc/self/mountinfo')), directory)?.options ?? []).join();
 
 /** A running service may delete files during the walk. */
 export function measureFolder(directory: string): Content {

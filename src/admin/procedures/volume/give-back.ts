@@ -14,6 +14,7 @@ import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { runningPair } from '../runner/running-pair.ts';
 import { waitFor } from '../runner/wait.ts';
 import { eraseSignatures, examineDisk, type Metadata, readMetadata } from './disks.ts';
+import { restrictionsAt } from './folder.ts';
 
 /** `units` must not start without the folder. */
 export type KeptVolume = ConfiguredVolume & { readonly units: readonly string[] };
@@ -24,7 +25,7 @@ const origin = '# Written by "pairbeat remove". This folder was a replicated vol
 /** The empty folder keeps its immutable attribute, so nothing can write there if the mount fails. */
 async function mountAlone(
   node: string,
-  { id, directory, disks, uuid, units }: KeptVolume,
+  { id, directory, disks, uuid, units, options = restrictionsAt(dirname(directory)) }: KeptVolume,
   judged: Result<unknown>,
 ): Promise<Result<unknown>> {
   for (const unit of units) {
@@ -42,7 +43,7 @@ async function mountAlone(
     // Without its signature, DRBD can never take this changed copy for a current one.
     const wiped = disk.ok ? await eraseSignatures(device, 'drbd') : disk;
     if (!wiped.ok) return wiped;
-    const mount = `What=${device}\nWhere=${directory}\nType=ext4\nOptions=errors=remount-ro,nofail`;
+    const mount = `What=${device}\nWhere=${directory}\nType=ext4\nOptions=errors=remount-ro,nofail${options && `,${options}`}`;
     replaceDurably(file, `${origin}\n[Mount]\n${mount}\n\n[Install]\nWantedBy=multi-user.target\n`, 0o644);
   }
   return runEach(runProgram, [['systemctl', 'daemon-reload'], systemctl('enable', name), systemctl('start', name)]);

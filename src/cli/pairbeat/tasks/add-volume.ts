@@ -18,6 +18,7 @@ export const addVolume: TaskCommand<VolumeFlags> = {
       .option('--size <size>', 'instead of a device, create a logical volume of this size, such as 20G')
       .option('--volume-group <name>', 'the LVM group for --size (default: the one with enough space)')
       .option('--name <name>', "the name of the resource (default: the folder's name)")
+      .option('--no-sync', 'let writes return before the disks have them, because the writer calls fsync itself')
       .option('--with <name>', "the group or service that uses the folder (default: the address's group)"),
   run: async (call) => (await import('./run-add-volume.ts')).runAddVolume(call),
 };

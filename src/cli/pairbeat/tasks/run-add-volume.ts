@@ -16,6 +16,7 @@ export interface VolumeFlags {
   readonly volumeGroup?: string;
   readonly with?: string;
   readonly name?: string;
+  readonly sync?: boolean;
 }
 
 const usage = (reason: string): Result<never> => failure('usage', { reason });
@@ -45,7 +46,8 @@ export function readVolumeRequest(typed: string | undefined, flags: VolumeFlags)
   if (name !== undefined && !/^[a-z][\w-]{0,39}$/i.test(name))
     return usage('--name takes up to 40 letters, digits, "_" and "-", and begins with a letter.');
   const disk = readDisk(flags);
-  return disk.ok ? success({ directory: resolve(path), disk: disk.value, with: optional(flags.with), name }) : disk;
+  const choices = { with: optional(flags.with), name, ...(flags.sync === false && { sync: false }) };
+  return disk.ok ? success({ directory: resolve(path), disk: disk.value, ...choices }) : disk;
 }
 
 export const runAddVolume = (call: TaskCall<VolumeFlags>): Promise<number> =>

@@ -30,6 +30,7 @@ vi.mock('../../../../../src/admin/procedures/volume/folder.ts', async (original)
   ...(await original<object>()),
   measureFolder: () => ({ bytes: 2 ** 30, files: 10, uids: [104], gids: [], nested: world.nested }),
   processesUsing: () => world.users,
+  restrictionsAt: () => 'nosuid,nodev',
 }));
 
 beforeEach(() => void Object.assign(world, { calls: [], answers: {}, users: [], nested: undefined }));
@@ -118,6 +119,16 @@ it('gives the volume the chosen name, unless that is taken or invalid', async ()
   expect(await add({ name: 'nginx' })).toMatchObject({ problem: { code: 'usage' } });
   await add({ name: 'volume-cache' });
   expect(volumesIn(fake.cib)).toMatchObject([{ id: 'volume-cache', clone: 'volume-cache-clone' }]);
+});
+
+it.each([
+  [true, undefined],
+  [false, 'no'],
+])("gives the volume the original's restrictions, and for the flag sync=%s the parameter %s", async (sync, value) => {
+  const { fake, add } = await setUp();
+  const read = readVolumeRequest(request.directory, { device: '/dev/sdb', sync });
+  await add(read.ok ? read.value : expect.unreachable());
+  expect(volumesIn(fake.cib).map((one) => [one.options, one.sync])).toEqual([['nosuid,nodev', value]]);
 });
 
 it('never lets the service start on the empty mount point, and asks to be continued', async () => {

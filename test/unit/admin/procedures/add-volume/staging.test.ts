@@ -1,6 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { noConnection } from '../../../../../src/admin/procedures/add-volume/link.ts';
@@ -11,8 +11,7 @@ import { parseDrbdState } from '../../../../../src/core/volume/drbd-state.ts';
 import { describeWithAdvice } from '../../../../../src/messages/catalogue.ts';
 
 /** Returns the steps in the order of their ends. The peer answers later, and the run ends before it needs DRBD. */
-async function prepare(failing: string) {
-  const runDir = mkdtempSync(join(tmpdir(), 'pairbeat-staging-'));
+async function prepare(failing: string, runDir = mkdtempSync(join(tmpdir(), 'pairbeat-staging-'))) {
   onTestFinished(() => rmSync(runDir, { recursive: true }));
   const ended: string[] = [];
   const on = (node: string) =>
@@ -30,6 +29,14 @@ async function prepare(failing: string) {
 
 it("stops both copies of an interrupted run before it starts an empty one, which would resync from the peer's", async () => {
   expect(await prepare('bringUp')).toEqual(['node1 takeDown', 'node2 takeDown', 'node1 bringUp', 'node2 bringUp']);
+});
+
+it("mounts the copy below a private folder, also if the agent's folder is open to all", async () => {
+  const runDir = mkdtempSync(join(tmpdir(), 'pairbeat-staging-'));
+  mkdirSync(join(runDir, 'volume'), 0o755);
+  await prepare('bringUp', runDir);
+  const mountPoint = readdirSync(runDir, { recursive: true, encoding: 'utf8' }).find((path) => path.endsWith('/new'))!;
+  expect(statSync(join(runDir, dirname(mountPoint))).mode & 0o777).toBe(0o700);
 });
 
 it('starts no empty copy if the peer cannot stop its earlier one', async () => {
