@@ -14,7 +14,7 @@ resource r0 {
   }
   handlers {
     # Marks the copy of the peer as outdated, over the heartbeat links. Needs dopd in ha.cf.
-    fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 300 --wait-for-fencing";
+    fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 300";
   }
 
   on node1 { address 10.9.9.1:7789; }

@@ -4,7 +4,7 @@
  * peer is primary, 20 failed.
  *
  * After 5, DRBD writes without its peer. If the peer is only cut off, it may yet take over with its stale copy. So
- * `--wait-for-fencing` holds that answer back until the peer is fenced.
+ * a pair with fencing holds that answer back until the peer is fenced.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -37,7 +37,7 @@ const optionTable: OptionTable = [
     check: wholeNumberBetween(1, longestSeconds),
     help: 'how long to wait for the peer',
   },
-  { long: 'wait-for-fencing', help: 'report an unreachable peer only after it has been fenced' },
+  { long: 'wait-for-fencing', help: 'the default' },
 ];
 
 interface OutdateRequest {
@@ -63,10 +63,7 @@ export async function runDrbdPeerOutdater(argv: readonly string[], terminal: Ter
   if (resource === '' || peer === '') return refuse(`The ${resource === '' ? 'resource' : 'peer'} is missing`);
   const { runDir } = options.directories;
   const timeoutMs = Number(options.get('timeout') ?? defaultSeconds) * 1000;
-  const request = { resource, peer, timeoutMs };
-  if (options.has('wait-for-fencing')) return outdateOrAwaitFencing(runDir, request, terminal);
-  const answer = await ask(runDir, 'outdatePeer', request, { timeoutMs: timeoutMs + extraMs });
-  return answer.ok ? outdated : report(terminal, describeLine(answer.problem), codeOf(answer.problem));
+  return outdateOrAwaitFencing(runDir, { resource, peer, timeoutMs }, terminal);
 }
 
 /** Repeats the request until the peer answers it, or until the peer is known to run nothing. */
@@ -77,14 +74,13 @@ async function outdateOrAwaitFencing(runDir: string, request: OutdateRequest, te
     const answer = await ask(runDir, 'outdatePeer', { ...request, timeoutMs: leftMs }, limit);
     if (answer.ok) return outdated;
     const reason = describeLine(answer.problem);
-    // A name that the cluster does not know is never fenced.
-    if (answer.problem.code === 'node-unknown') return report(terminal, reason, failed);
     if (codeOf(answer.problem) !== unreachable) return report(terminal, reason, codeOf(answer.problem));
     const status = await ask(runDir, 'status', {}, limit);
     if (!status.ok) return report(terminal, describeLine(status.problem), failed);
     const { fencing, condition } = status.value;
-    if (fencing === undefined)
-      return report(terminal, `${reason} Fencing is not configured, so --wait-for-fencing has no effect.`, unreachable);
+    if (fencing === undefined) return report(terminal, `${reason} No fence device can confirm that.`, unreachable);
+    // A name that the cluster does not know is never fenced.
+    if (answer.problem.code === 'node-unknown') return report(terminal, reason, failed);
     // That no fencing is requested proves nothing: this node may have lost the witness's vote, or be in maintenance.
     const hasLeft = condition?.troubles.some(({ code }) => code === 'condition-peer-left') === true;
     if (fencing.request === 'confirmed' || hasLeft) return report(terminal, reason, unreachable);
@@ -108,13 +104,11 @@ function codeOf({ code, fields }: Problem): number {
 
 function usage(terminal: Terminal, code: number): number {
   const text = `usage: drbd-peer-outdater -r RESOURCE -p PEER [-t SECONDS] [--run-dir DIR]
-                          [--wait-for-fencing]
 Mark the peer's copy of a DRBD resource as outdated (a fence-peer handler).
   -r RESOURCE  the DRBD resource (default: $DRBD_RESOURCE)
   -p PEER      the name of the peer (default: $DRBD_PEER or $DRBD_PEERS)
   -t SECONDS   how long to wait for the peer (default: ${defaultSeconds})
-  --wait-for-fencing
-               report an unreachable peer only after it has been fenced
+With a fence device, the peer counts as unreachable only after it has been fenced.
 Exit codes: 4 outdated, 3 already inconsistent, 5 the peer is unreachable,
 6 the peer is primary and unchanged, 20 failed or unknown, 1 wrong usage.\n`;
   (code === 0 ? terminal.out : terminal.error)(text);

@@ -8,7 +8,7 @@ const daemons: FakeDaemon[] = [];
 afterAll(() => Promise.all(daemons.map((daemon) => daemon.end())));
 
 async function daemonAnswering(outdatePeer: Result<{ state: 'done' }>): Promise<FakeDaemon> {
-  const daemon = await startFakeDaemon({ outdatePeer });
+  const daemon = await startFakeDaemon({ outdatePeer, status: success({ nodes: [] }) });
   daemons.push(daemon);
   return daemon;
 }
@@ -74,7 +74,7 @@ describe('drbd-peer-outdater', () => {
   });
 });
 
-describe('drbd-peer-outdater --wait-for-fencing', () => {
+describe.each([[[]], [['--wait-for-fencing']]])('drbd-peer-outdater with fencing and the options %j', (flags) => {
   const statusOf = (request: string | undefined, status = 'dead') =>
     success({ nodes: [{ self: false, status }], ...(request === undefined ? {} : { fencing: { request } }) });
 
@@ -83,7 +83,7 @@ describe('drbd-peer-outdater --wait-for-fencing', () => {
     const next = (answers: Result<unknown>[]) => async () => (answers.length > 1 ? answers.shift()! : answers[0]!);
     const daemon = await startFakeDaemon({ outdatePeer: next(outdates), status: next(statuses) });
     daemons.push(daemon);
-    const argv = ['-r', 'data0', '-p', 'node2', '-t', seconds, '--wait-for-fencing'];
+    const argv = ['-r', 'data0', '-p', 'node2', '-t', seconds, ...flags];
     const ended = await outdater(argv, { PAIRBEAT_RUN_DIR: daemon.runDir });
     return { ...ended, polls: daemon.asked.filter(({ verb }) => verb === 'status').length };
   }
@@ -111,9 +111,9 @@ describe('drbd-peer-outdater --wait-for-fencing', () => {
     expect(await waitFor([answer(6)], [statusOf('idle')])).toMatchObject({ code: 6, polls: 0 });
   });
 
-  it('says that it has no effect without fencing', async () => {
+  it('does not wait without a fence device, and reports that', async () => {
     const ended = await waitFor([answer(5)], [statusOf(undefined)]);
-    expect(ended).toMatchObject({ code: 5, error: expect.stringContaining('has no effect') });
+    expect(ended).toMatchObject({ code: 5, error: expect.stringContaining('No fence device') });
   });
 
   it('fails for a name that is not a node', async () => {
