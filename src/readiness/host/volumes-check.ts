@@ -1,24 +1,18 @@
 /** Finds what else on this host could block the move or the failover of a volume, and what the agent cannot prevent. */
-import { existsSync } from 'node:fs';
 import { traitsOf } from '../../core/agent-kit/traits.ts';
 import { drbdName, isRegistered, markerPath, settingsOf, type VolumeSettings } from '../../core/volume/settings.ts';
 import { namesIn, textAt } from '../../io/health/kernel-files.ts';
 import type { ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext } from '../check.ts';
 import { type ProgramEnd, runProgram } from '../program.ts';
-import { expandWildcards } from '../units/unit-files.ts';
 
 export interface VolumeHost {
   readonly textAt: (path: string) => string;
   readonly namesIn: (folder: string) => string[];
-  readonly exists: (pattern: string) => boolean;
   readonly run: (file: string, args: readonly string[]) => Promise<ProgramEnd>;
 }
 
-const realHost: VolumeHost = {
-  ...{ textAt, namesIn, run: runProgram },
-  exists: (pattern) => expandWildcards(pattern).some((path) => existsSync(path)),
-};
+const realHost: VolumeHost = { textAt, namesIn, run: runProgram };
 
 /** The kernel reaches the fence handler through this program, so the check calls it in the same way. */
 async function handlerFault(host: VolumeHost, minor: number): Promise<ReadinessFinding | undefined> {
@@ -95,11 +89,6 @@ export const volumesCheck = (host: VolumeHost = realHost): Check => ({
     for (const { id, parameters } of volumes)
       for (const finding of await findingsOf(host, context, settingsOf(parameters)))
         findings.push({ resource: id, ...finding });
-    if (volumes.length > 0 && host.exists('/etc/systemd/system/*.wants/drbd.service')) {
-      const text =
-        'drbd.service is enabled. After a power cut, it would start the volumes outside the cluster, and could delay the boot without a limit. Run: systemctl disable drbd.service';
-      findings.push({ level: 'warning', text });
-    }
     return { checked: volumes.map(({ id }) => ({ resource: id, what: "DRBD's fence handler" })), findings };
   },
 });

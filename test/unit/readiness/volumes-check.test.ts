@@ -21,7 +21,6 @@ async function findingsWith(changes: Record<string, string | undefined>, ended =
       Object.keys(files).flatMap((path) =>
         files[path] && path.startsWith(`${folder}/`) ? path.slice(folder.length).split('/')[1]! : [],
       ),
-    exists: (pattern) => pattern in files,
     run: async () => ended,
   }).run({ self: 'node1', directories: { runDir: '/run' }, resources } as never);
   expect(findings.map(({ text, summary = text }) => summary).join()).not.toContain('Parse error');
@@ -46,7 +45,6 @@ it.each([
   ['/sys/block/loop0/loop/backing_file', '/srv/data/debian.iso\n', /^warning: .*the loop device \/dev\/loop0/],
   ['/proc/swaps', 'Filename Type\n/srv/data/swap  file\n', /^warning: .*the swap file \/srv\/data\/swap/],
   ['/proc/fs/nfs/exports', '# Path\n/srv/data\t*(rw)\n', /^warning: .*the NFS export/],
-  ['/etc/systemd/system/*.wants/drbd.service', 'link', /^warning: .*systemctl disable drbd.service/],
   ['/sys/fs/ext4/drbd100/errors_count', '2\n', /^note: ext4 has recorded errors/],
   ['/run/drbd/drbd-resource-pairbeat-100.conf', 'include "drbd.d/*.res";', /^note: .*an earlier release/],
   ['/run/volume/100.disk', '/dev/sdc', /^note: .* is \/dev\/sdc now, and not \/dev\/sdb/],
@@ -54,8 +52,7 @@ it.each([
   expect(await findingsWith({ [path]: text })).toEqual([expect.stringMatching(finding)]);
 });
 
-it('accepts an export of a managed NFS server, and drbd.service on a host without a volume', async () => {
+it('accepts an export of a managed NFS server', async () => {
   const server = { ...volume, id: 'nfs', agent: 'systemd:nfs-server' };
   expect(await findingsWith({ '/proc/fs/nfs/exports': '/srv/data\t*(rw)\n' }, working, [volume, server])).toEqual([]);
-  expect(await findingsWith({ '/etc/systemd/system/*.wants/drbd.service': 'link' }, working, [server])).toEqual([]);
 });
