@@ -39,6 +39,7 @@ export const benchmarks: readonly Benchmark[] = [
   bench('load', 'False failovers with short timers, beside busy loops', 'namespaces'),
   bench('databases', "PostgreSQL's outage and repair under Pairbeat, Pacemaker and Patroni", 'hosts'),
   bench('volume', 'The outage of MariaDB on DRBD under Pairbeat and Pacemaker', 'hosts', 'kernels'),
+  bench('volume-writes', 'The write rate on a volume, with and without the mount option sync', 'hosts', 'kernels'),
   bench('wal-recycle', "The cost of PostgreSQL's wal_recycle = off under pgbench"),
   bench('checks', 'The failover of a new pair, also in a rehearsal, beside the previous release', 'hosts', 'history'),
   bench('idle-service', 'The CPU time of a new pair, beside the previous release and Pacemaker', 'hosts', 'history'),

@@ -31,7 +31,7 @@ const sections = (minor: string): readonly string[] => [
       ${primitive('disk', ocf('linbit', 'drbd'), { drbd_resource: 'r0' }, ['interval="9s" role="Promoted"', 'interval="10s" role="Unpromoted"'])}
     </clone>
     <group id="service">
-      ${primitive('files', ocf('heartbeat', 'Filesystem'), { device: `/dev/drbd${minor}`, directory: folder, fstype: 'ext4' })}
+      ${primitive('files', ocf('heartbeat', 'Filesystem'), { device: `/dev/drbd${minor}`, directory: folder, fstype: 'ext4', options: 'sync' })}
       ${primitive('address', ocf('heartbeat', 'IPaddr2'), { ip: serviceAddress, cidr_netmask: '24', nic: 'eth0' })}
       ${primitive('nginx', 'class="systemd" type="nginx"', {})}
       ${primitive('mariadb', 'class="systemd" type="mariadb"', {})}

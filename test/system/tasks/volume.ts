@@ -10,12 +10,13 @@ import { enterKernelHosts, type KernelSite } from '../hosts/kernels/site.ts';
 import { reportSteps, type Step } from '../hosts/steps.ts';
 import { cutsAndMoves, type Fault, faults, withoutHandler } from './volume/faults.ts';
 import type { VolumePair } from './volume/pair.ts';
+import { paused } from './volume/pause.ts';
 import { postgresqlStory } from './volume/postgresql.ts';
 import { replaceStripWithWitness } from './volume/protection.ts';
 import { volumePackages } from './volume/services.ts';
 import { addOnLogicalVolume, addWithPowerCuts, makePair } from './volume/set-up.ts';
 import { sickFaults } from './volume/sick.ts';
-import { bystanders, cutDuringRemoval, lastingChanges, reboot } from './volume/surroundings.ts';
+import { bystanders, cutDuringRemoval, drbdService, lastingChanges, reboot } from './volume/surroundings.ts';
 
 const { values, positionals: named } = parseArgs({
   allowPositionals: true,
@@ -28,7 +29,7 @@ const { values, positionals: named } = parseArgs({
 });
 const allFaults: Readonly<Record<string, Fault>> = {
   rounds: cutsAndMoves(Number(values.rounds)),
-  ...{ ...faults, ...sickFaults, bystanders, reboot },
+  ...{ ...faults, ...sickFaults, bystanders, reboot, 'drbd-service': drbdService },
 };
 const namesWith = (protection: string): string[] => Object.keys(allFaults).map((name) => `${protection}/${name}`);
 // `remove-cut` ends the volume. `no-handler` loses no write beside a second volume or a database, which also refuse a stale host.
@@ -37,6 +38,7 @@ const titles: readonly string[] = [
   'set-up',
   ...(values['etcd-first'] ? [] : namesWith('strip')),
   ...namesWith('etcd'),
+  'etcd/paused',
   ...Object.keys(lastingChanges),
   'postgresql',
   ...ownPairStories.filter((name) => named.includes(name)),
@@ -92,11 +94,12 @@ function stepsOn(site: KernelSite): Step[] {
     },
   );
   addFaults('strip/');
-  if (!values['etcd-first'] && [...namesWith('etcd'), 'postgresql'].some(isChosen)) addWitness();
-  addFaults('etcd/');
+  if (!values['etcd-first'] && [...namesWith('etcd'), 'etcd/paused', 'postgresql'].some(isChosen)) addWitness();
+  addFaults('etcd/', { ...allFaults, paused });
   addFaults('', lastingChanges);
   if (isChosen('postgresql')) {
-    for (const [name, work] of Object.entries(postgresqlStory(site))) add(`postgresql: ${name}`, work);
+    const story = postgresqlStory(site, (host) => pair.mounts.holders.delete(host));
+    for (const [name, work] of Object.entries(story)) add(`postgresql: ${name}`, work);
     add('postgresql: the volume in its group has every write', () => pair.recovers());
   }
   if (isChosen('remove-cut'))

@@ -113,6 +113,14 @@ export class KernelHost extends EventEmitter implements AnyHost {
     });
   }
 
+  /** Stops the kernel during `work`, as a hypervisor pauses a guest. */
+  async pausedDuring(work: () => Promise<unknown>): Promise<void> {
+    const childOf = (pid: number): number => Number.parseInt(textOf(`/proc/${pid}/task/${pid}/children`), 10);
+    const kernel = childOf(childOf(this.#process!.pid!));
+    signal(kernel, 'SIGSTOP');
+    await work().finally(() => signal(kernel, 'SIGCONT'));
+  }
+
   /** Switches the host off, and gives it the disks of a new one. */
   async wipe(): Promise<void> {
     await this.powerOff();

@@ -33,6 +33,16 @@ function mariadb(site: KernelSite): Story {
       await type(active, 'pairbeat add service');
       await site.both((host) => host.must(['sync']));
     },
+    'the mount has sync only while the folder holds more than the database': async () => {
+      const [active] = await settled(site);
+      const hasSync = async (): Promise<boolean> =>
+        / \/var\/lib\/mysql ext4 \S*,sync\b/.test(await active.read('/proc/mounts'));
+      await until('sync is off', async () => !(await hasSync()));
+      await active.must(['mkdir', '/var/lib/mysql/uploads']);
+      await until('sync is on', hasSync);
+      await active.must(['rmdir', '/var/lib/mysql/uploads']);
+      await until('sync is off again', async () => !(await hasSync()));
+    },
     'the old row and a new one survive a power cut': async () => {
       const [active, passive] = await settled(site);
       await passive.must([...remotely, 'insert into shop.ledger values (2)']);

@@ -7,6 +7,7 @@ import { folder } from './services.ts';
 export type Fault = (pair: VolumePair, roles: Roles) => Promise<unknown>;
 
 const ballast: string = `${folder}/.web/ballast`;
+const unsynced: string = `${folder}/.web/unsynced`;
 
 export const logOf = (host: KernelHost, since: number): string => host.log.slice(since).join('\n');
 
@@ -113,7 +114,23 @@ const diskFails =
     await survivesLossOf(pair, victim);
   };
 
+/** No command syncs. Each kind of change would take the earlier ones to the disk, so the last one differs in each round. */
+const unsyncedChanges: Fault = async (pair, first) => {
+  const changes = ['echo new >part; mv part whole; echo more >>log', 'mkdir made; rm log'];
+  const listOn = (host: KernelHost, script: string): Promise<string> =>
+    host.must(['sh', '-ec', `mkdir -p ${unsynced}; cd ${unsynced}; ${script}; ls; grep -r '' . | sort`]);
+  let roles = first;
+  for (const change of changes) {
+    const expected = await listOn(roles.primary, change);
+    await survivesLossOf(pair, roles.primary);
+    assert.equal(await listOn(roles.secondary, ':'), expected);
+    roles = await pair.recovers();
+  }
+  await roles.primary.must(['rm', '-r', unsynced]);
+};
+
 export const faults: Readonly<Record<string, Fault>> = {
+  unsynced: unsyncedChanges,
   'link-then-primary': linkThenPrimary,
   split,
   'both-off-primary-first': bothLosePower('primary'),

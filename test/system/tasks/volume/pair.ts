@@ -6,7 +6,7 @@ import { type KernelHost, spareDisks } from '../../hosts/kernels/host.ts';
 import type { KernelSite } from '../../hosts/kernels/site.ts';
 import type { Link } from '../../hosts/network.ts';
 import { Mounts } from './mounts.ts';
-import { filesFolder, folder, makeUploadsDurable, oldDataOn, sqlOn } from './services.ts';
+import { filesFolder, folder, oldDataOn, sqlOn } from './services.ts';
 import { type Write, Writers } from './writers.ts';
 
 export interface Roles {
@@ -63,7 +63,7 @@ export class VolumePair {
     this.writers.writeRows();
     await until('a row is acknowledged', () => this.writers.rows.length > 0);
     await setUp();
-    await makeUploadsDurable((await this.#settled()).primary);
+    await this.#settled();
     this.writers.writeFiles();
   }
 

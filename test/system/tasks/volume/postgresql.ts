@@ -10,13 +10,14 @@ import { serviceAddress } from '../../postgresql/pair.ts';
 import { hasSynchronousReplica, queryAt } from '../../postgresql/session.ts';
 import { logOf } from './faults.ts';
 import { canFailOver, until } from './pair.ts';
+import { pauseUntil } from './pause.ts';
 
 /** The cluster of the image would have the same system identifier on both hosts. */
 const createCluster: string = `pg_dropcluster 17 main; pg_createcluster 17 main -- --no-sync
 echo 'host all postgres,client ${clientAddress}/32 trust' >>/etc/postgresql/17/main/pg_hba.conf
 systemctl start postgresql@17-main; sync`;
 
-export function postgresqlStory(site: KernelSite): Story {
+export function postgresqlStory(site: KernelSite, forgetMount: (host: KernelHost) => unknown): Story {
   const [node1] = site.hosts;
   let clients: Clients;
   let primary: KernelHost;
@@ -57,6 +58,12 @@ export function postgresqlStory(site: KernelSite): Story {
     'the primary loses power': survives(async () => {
       await primary.powerOff();
       await serves(site.peerOf(primary));
+    }),
+    'the primary is paused, and acknowledges no write after it has resumed': survives(async () => {
+      forgetMount(primary);
+      await pauseUntil(primary, () => serves(site.peerOf(primary)));
+      // The resumed server has accepted transactions, but the judge finds any commit that it has acknowledged.
+      clients.periods.length = 0;
     }),
     'the nodes lose contact while the clients reach both': survives(async () => {
       await site.network.block();

@@ -47,10 +47,6 @@ export function oldDataOn(host: KernelHost): Promise<string> {
   return host.must(['sh', '-ec', `${describe}; mariadb -Ne 'checksum table shop.old'`]);
 }
 
-/** With the attributes S and D, nginx answers a PUT only after the file and its name are on the disk. */
-export const makeUploadsDurable = (host: KernelHost): Promise<string> =>
-  host.must(['sh', '-ec', `chattr +SD ${filesFolder} ${incomingFolder}; sync -f ${folder}`]);
-
 /** Only node1 gets the data. The database of node2 refuses the client. */
 export async function prepareServices(site: KernelSite): Promise<void> {
   const [node1] = site.hosts;

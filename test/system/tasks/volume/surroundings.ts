@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { type KernelHost, spareDisks } from '../../hosts/kernels/host.ts';
 import { InitPage } from '../../recipes/init-page.ts';
 import { type Fault, logOf, survivesLossOf } from './faults.ts';
-import { until, type VolumePair } from './pair.ts';
+import { drbdOn, until, type VolumePair } from './pair.ts';
 import { folder, oldFolder } from './services.ts';
 
 const secondFolder: string = '/srv/mail';
@@ -31,6 +31,17 @@ export const bystanders: Fault = async (pair, roles) => {
   await survivesLossOf(pair, secondary);
   await pair.recovers();
   await pair.site.both((host) => host.must(['sh', '-c', 'rm /etc/drbd.d/other.res; sync']));
+};
+
+/** A user may enable DRBD's own service for another resource. */
+export const drbdService: Fault = async (pair, { primary, secondary }) => {
+  await secondary.must(['sh', '-ec', 'systemctl enable drbd; systemctl disable heartbeat; sync']);
+  await survivesLossOf(pair, secondary);
+  await secondary.powerOn().then(() => secondary.booted());
+  await secondary.run(['systemctl', 'start', 'drbd']);
+  assert.doesNotMatch(await drbdOn(secondary), /cs:/);
+  await secondary.must(['sh', '-ec', 'systemctl disable drbd; systemctl enable --now heartbeat; sync']);
+  await pair.serves(primary);
 };
 
 export const reboot: Fault = (pair, { primary, secondary }) =>

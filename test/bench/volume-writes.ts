@@ -1,0 +1,88 @@
+/**
+ * `npm run bench -- volume-writes [--rounds N]`: measures the write rate on a volume with `sync=no`, and with the default.
+ * The hosts have their own kernels and their disks in memory, so only the comparison counts.
+ */
+import { parseArgs } from 'node:util';
+import { must } from '../system/hosts/commands.ts';
+import type { KernelHost } from '../system/hosts/kernels/host.ts';
+import { enterKernelHosts } from '../system/hosts/kernels/site.ts';
+import { serviceAddress } from '../system/tasks/pair.ts';
+import { until } from '../system/tasks/volume/pair.ts';
+import { folder, sqlOn, volumePackages } from '../system/tasks/volume/services.ts';
+import { addPlainly, makePair } from '../system/tasks/volume/set-up.ts';
+import { median } from './statistics.ts';
+
+const { values } = parseArgs({ options: { rounds: { type: 'string', default: '5' } } });
+if (!/^[1-9]\d*$/.test(values.rounds)) {
+  console.error('--rounds takes a positive number.');
+  process.exit(2);
+}
+
+const [uploads, megabytes, rows] = [200, 32, 500];
+const large: string = `${folder}/.web/large`;
+const writeLarge = (kibibytes: number) => (host: KernelHost) =>
+  host.must([
+    'dd',
+    'if=/dev/zero',
+    `of=${large}`,
+    `bs=${kibibytes}K`,
+    `count=${(1024 * megabytes) / kibibytes}`,
+    'conv=fsync',
+  ]);
+
+/** Each workload has its amount, and its work. */
+const workloads: Readonly<Record<string, readonly [number, (host: KernelHost) => Promise<unknown>]>> = {
+  'Uploads of 16 KiB to nginx, per second': [
+    uploads,
+    () =>
+      must([
+        'curl',
+        '-sf',
+        '--noproxy',
+        '*',
+        '-XPUT',
+        '-d',
+        'x'.repeat(16_384),
+        `http://${serviceAddress}/[1-${uploads}]`,
+      ]),
+  ],
+  'One file in writes of 1 MiB, MiB/s': [megabytes, writeLarge(1024)],
+  'One file in writes of 8 KiB, MiB/s': [megabytes, writeLarge(8)],
+  'Commits of MariaDB, per second': [
+    rows,
+    (host) =>
+      sqlOn(host, Array.from({ length: rows }, (_, row) => `insert into shop.ledger values (${row})`).join(';')),
+  ],
+};
+
+async function setSync(host: KernelHost, isOn: boolean): Promise<void> {
+  await host.must(['crm', 'resource', 'param', 'mysql', ...(isOn ? ['delete', 'sync'] : ['set', 'sync', 'no'])]);
+  await until(
+    'the volume is remounted',
+    async () => /^\/dev\/drbd.*,sync\b/m.test(await host.read('/proc/mounts')) === isOn,
+  );
+}
+
+await enterKernelHosts(import.meta.url, volumePackages, async (site) => {
+  const [node1] = site.hosts;
+  await makePair(site, '10');
+  await addPlainly(site);
+  const rates = Object.keys(workloads).map((): number[][] => [[], []]);
+  for (let round = 0; round < Number(values.rounds); round += 1)
+    for (const column of [0, 1]) {
+      await setSync(node1, column === 1);
+      for (const [row, [amount, work]] of Object.values(workloads).entries()) {
+        await node1.must(['sh', '-ec', `rm -f ${large} ${folder}/.web/files/*; sync -f ${folder}`]);
+        const beganMs = performance.now();
+        await work(node1);
+        rates[row]![column]!.push((1000 * amount) / (performance.now() - beganMs));
+      }
+      await sqlOn(node1, 'truncate shop.ledger');
+    }
+  const cell = (all: number[]): string =>
+    `${median(all).toFixed(1)} (${Math.min(...all).toFixed(1)} to ${Math.max(...all).toFixed(1)})`;
+  console.log('| Median and range | Without `sync` | With `sync` |\n|---|---|---|');
+  for (const [row, name] of Object.keys(workloads).entries())
+    console.log(`| ${name} | ${rates[row]!.map(cell).join(' | ')} |`);
+  return 0;
+});
