@@ -78,6 +78,8 @@ await enterKernelHosts(import.meta.url, volumePackages, async (site) => {
         rates[row]![column]!.push((1000 * amount) / (performance.now() - beganMs));
       }
       await sqlOn(node1, 'truncate shop.ledger');
+      const latest = rates.map((columns) => columns[column]![round]!.toFixed(1));
+      console.log(`Round ${round + 1}, ${column === 1 ? 'with' : 'without'} sync: ${latest.join(', ')}`);
     }
   const cell = (all: number[]): string =>
     `${median(all).toFixed(1)} (${Math.min(...all).toFixed(1)} to ${Math.max(...all).toFixed(1)})`;

@@ -55,15 +55,15 @@ export function postgresqlStory(site: KernelSite, forgetMount: (host: KernelHost
       await node1.must(['pairbeat', 'add', 'postgresql', '--address', serviceAddress, '--yes']);
       clients = new Clients(site.hosts, 300);
     }),
-    'the primary loses power': survives(async () => {
-      await primary.powerOff();
-      await serves(site.peerOf(primary));
-    }),
     'the primary is paused, and acknowledges no write after it has resumed': survives(async () => {
       forgetMount(primary);
       await pauseUntil(primary, () => serves(site.peerOf(primary)));
       // The resumed server has accepted transactions, but the judge finds any commit that it has acknowledged.
       clients.periods.length = 0;
+    }),
+    'the primary loses power': survives(async () => {
+      await primary.powerOff();
+      await serves(site.peerOf(primary));
     }),
     'the nodes lose contact while the clients reach both': survives(async () => {
       await site.network.block();
