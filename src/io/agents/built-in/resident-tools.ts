@@ -2,12 +2,11 @@
  * Implements `ResidentTools`, with which a built-in agent reaches its resident program and finds the processes of its
  * service. Nothing here touches the service's files, so a hung disk cannot block the agent host.
  */
-import { mkdirSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { connect } from 'node:net';
 import { basename, dirname } from 'node:path';
 import type { ResidentTools, ServiceProcess } from '../../../../resource-agents/context.ts';
 import { residentPath } from '../../../core/agent-kit/resident.ts';
-import { orElse } from '../../health/kernel-files.ts';
 import { ownerOfProcess, signal } from '../../process/process-identity.ts';
 import { productFile } from '../../system/product-files.ts';
 import { findUserId } from '../../system/users.ts';
@@ -37,7 +36,7 @@ export function createResidentTools(
     ask: (line, timeoutMs) => ask(`${path}.sock`, line, timeoutMs),
     processes,
     foreignMounters,
-    modifiedMs: (mountPoint) => orElse(undefined, () => statSync(mountPoint).mtimeMs),
+    modifiedMs: (mountPoint) => (existsSync(mountPoint) ? statSync(mountPoint).mtimeMs : undefined),
     signal: (pid, signalName) => void signal(pid, signalName),
   };
 }
