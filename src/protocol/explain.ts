@@ -36,11 +36,10 @@ function explainCode(code: string, known: Fields): Explanation | undefined {
   const entry = templateOf(code);
   if (entry !== undefined) {
     const { what, meaning = '', advice = '' } = entry;
-    const template = `${what} ${meaning} ${advice}`;
-    const isFilled = Object.keys(known).length > 0;
-    // With values from a log line, placeholders in optional parts get no value, so that those parts are omitted.
-    const shown = isFilled ? template.replace(/\[[^[\]]*\]/g, '') : template;
-    const braces = [...shown.matchAll(/\{(\w+)\}/g)].map(([whole, name = '']) => [name, whole]);
+    const braces = [...`${what} ${meaning} ${advice}`.matchAll(/\{(\w+)\}/g)].map(([whole, name = '']) => [
+      name,
+      whole,
+    ]);
     return { code, ...describe({ code, fields: { ...Object.fromEntries(braces), ...known } }) };
   }
   return isFindingCode(code) ? explainFinding(code) : undefined;
@@ -71,7 +70,7 @@ function explainLine(line: string): Explanation | undefined {
     });
   for (const { code, what, meaning, isRole } of templates) {
     // A log line has both the event and its meaning, but a user may paste only the first sentence.
-    const match = matchLine(`${line} `, `${what} ${meaning} `) ?? matchLine(`${line} `, `${what} `);
+    const match = matchBest(`${line} `, `${what} ${meaning} `) ?? matchBest(`${line} `, `${what} `);
     if (match !== undefined && match.score >= matchLengthMin && match.score > (best?.score ?? 0))
       best = {
         code,
@@ -82,26 +81,44 @@ function explainLine(line: string): Explanation | undefined {
   return best === undefined ? undefined : explainCode(best.code, best.fields);
 }
 
+/** Tries the template with and without each optional part. The fields of a part that the line lacks are empty. */
+function matchBest(line: string, template: string): ReturnType<typeof matchLine> {
+  const [whole, part = ''] = /\[([^[\]]*)\]/.exec(template) ?? [];
+  if (whole === undefined) return matchLine(line, template);
+  const [present, absent] = [part, ''].map((text) =>
+    matchBest(
+      line,
+      template.replace(whole, () => text),
+    ),
+  );
+  if (absent === undefined || (present?.score ?? 0) > absent.score) return present;
+  const empty = [...part.matchAll(/\{(\w+)\}/g)].map(([, name]) => [name, '']);
+  return { ...absent, fields: { ...Object.fromEntries(empty), ...absent.fields } };
+}
+
 /**
- * Matches `line` against a template, and returns the field values and the number of literal characters that matched.
+ * Matches `line` against a template without optional parts, and returns the field values and the number of literal characters that matched.
  *
  * Each literal part is matched at its first occurrence after the previous part, so the time is linear in the length of
- * the line. A field next to an optional part (in square brackets) cannot be separated from it, and stays unknown.
+ * the line. A field next to another field cannot be separated from it, and stays unknown.
  */
 function matchLine(line: string, template: string): { fields: Fields; score: number } | undefined {
   const fields: Record<string, string> = {};
   let at = 0;
   let score = 0;
   let before: readonly string[] = [];
-  for (const part of template.match(/\[[^[\]]*\]|\{\w+\}|[^[{]+/g) ?? []) {
-    if (/^[[{]/.test(part)) {
+  const parts = template.match(/\{\w+\}|[^{]+/g) ?? [];
+  for (const [index, part] of parts.entries()) {
+    if (part.startsWith('{')) {
       before = [...before, part];
       continue;
     }
-    const found = line.indexOf(part, at);
+    // The last field may have several words or sentences.
+    const isEnd = index === parts.length - 1 && line.endsWith(part);
+    const found = line.indexOf(part, isEnd ? Math.max(at, line.length - part.length) : at);
     if (found < 0) return undefined;
     const [only = ''] = before;
-    if (before.length === 1 && only.startsWith('{')) fields[only.slice(1, -1)] = line.slice(at, found);
+    if (before.length === 1) fields[only.slice(1, -1)] = line.slice(at, found);
     at = found + part.length;
     score += part.length;
     before = [];

@@ -32,6 +32,21 @@ describe('explain', () => {
     expect(found?.advice).toBe(describeProblem(problem).advice);
   });
 
+  it.each([
+    ['postgresql-not-installed', { node: 'node2', version: '17', found: '15' }],
+    ['postgresql-not-installed', { node: 'node2', found: '15' }],
+    ['postgresql-not-installed', { node: 'node2' }],
+    ['postgresql-step-failed', { node: 'node2', reason: 'The disk is full.' }],
+  ])('keeps exactly the optional parts that the line of %s has: %j', (code, fields) => {
+    expect(explain(describeLine({ code, fields }))).toEqual([{ code, ...describeProblem({ code, fields }) }]);
+  });
+
+  it('keeps an optional part of the advice if the line cannot show whether it applies', () => {
+    const fields = { lost: 'node1', survivor: 'node2', resources: 'web', text: 'no disk', toCorrect: 'node2' };
+    const [found] = explain(describeLine({ code: 'survival-not-ready', fields }));
+    expect(found?.advice).toMatch(/^Correct that on \{toCorrect\}\. Then run/);
+  });
+
   it('finds nearly every problem by its own line', () => {
     const codes = Object.values(catalogue).flatMap((words) => Object.keys(words));
     const filled = (code: string) => {
