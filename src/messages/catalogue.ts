@@ -231,7 +231,8 @@ function fillTemplate(template: string, fields: Problem['fields']): string {
     });
 }
 
-const fieldLengthMax = 400;
+/** A finding has up to this length, and ends with its advice. */
+const fieldLengthMax = 500;
 
 /**
  * Formats a field for display. Fields may contain text from the peer or an agent, so they are sanitized and truncated.
