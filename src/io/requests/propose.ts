@@ -3,7 +3,7 @@ import { type ClientRequest, formatUrl, isLoopback } from '../../core/network/cl
 import { type Listener, listensOn } from '../system/listening-ports.ts';
 import { exchange, type Reply } from './send.ts';
 
-const proxies = /^(nginx|openresty|haproxy|apache2|httpd|lighttpd|caddy|traefik|envoy|varnish|squid)\b/;
+export const proxies: RegExp = /^(nginx|openresty|haproxy|apache2|httpd|lighttpd|caddy|traefik|envoy|varnish|squid)\b/;
 /** Their servers would store, print or report the text of an HTTP request. */
 const binaryPorts: readonly number[] = [
   53, 139, 389, 445, 514, 515, 601, 636, 1883, 2049, 5432, 6379, 6432, 6514, 9100,

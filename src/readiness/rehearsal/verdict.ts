@@ -1,5 +1,6 @@
 /** Compares the passive host's performance with the control. Only a difference is a finding. */
 import { publicText } from '../../core/base/public-text.ts';
+import { proxies } from '../../io/requests/propose.ts';
 import type { RehearsalFinding, RehearsedResource } from '../../protocol/rehearsal.ts';
 import { listOf } from '../compare/differences.ts';
 import { differingFiles, type FileDifference } from './compared-files.ts';
@@ -72,13 +73,22 @@ function refusalFinding(resource: string | undefined, { control, passive, nodes 
   ];
 }
 
+/** No sandbox reaches the remote backend of a proxy. The readiness check of the backends tests that path. */
+const lacksOnlyBackend = ({ control, passive }: Comparison, one: Observation): boolean =>
+  control.hasReachedOut &&
+  / 50[234]$/.test(one.result) &&
+  counterpart(control, one)?.result === counterpart(passive, one)?.result &&
+  control.observations.some(({ resource, subject }) => resource === one.resource && proxies.test(subject));
+
 function reasonNotJudged(
   resource: string | undefined,
   comparison: Comparison,
 ): Pick<RehearsedResource, 'reason' | 'output'> {
   const { control, passive, doubts, nodes } = comparison;
   const own = ({ observations }: Performance): Observation[] =>
-    observations.filter((one) => one.resource === resource && one.kind !== 'refusal');
+    observations.filter(
+      (one) => one.resource === resource && one.kind !== 'refusal' && !lacksOnlyBackend(comparison, one),
+    );
   const doubt = doubts[resource ?? ''];
   if (doubt !== undefined) return { reason: doubt };
   const failed = own(control).find(({ isGood }) => !isGood);

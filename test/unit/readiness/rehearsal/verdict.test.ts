@@ -64,6 +64,30 @@ describe('the verdict of a rehearsal', () => {
     expect(outcomeOf(judged(broken, performed([start('web'), port(200)])))).toBe('not-judged');
   });
 
+  describe('with a backend on another machine', () => {
+    const outcome = (unit: string, first: number, second = first, hasReachedOut = true) => {
+      const on = (status: number) => performed([{ ...start('web'), subject: unit }, port(status)], { hasReachedOut });
+      return outcomeOf(judged(on(first), on(second)));
+    };
+
+    it.each([
+      ['nginx.service', 502],
+      ['haproxy.service', 503],
+    ])('is a pass if the proxy %s answers %i on both hosts', (unit, status) =>
+      expect(outcome(unit, status)).toBe('passed'),
+    );
+
+    it('is no pass for an application, another error, different answers or a local backend', () => {
+      const outcomes = [
+        outcome('shop.service', 503),
+        outcome('nginx.service', 500),
+        outcome('nginx.service', 502, 500),
+        outcome('nginx.service', 502, 502, false),
+      ];
+      expect(outcomes).toEqual(Array(4).fill('not-judged'));
+    });
+  });
+
   it('blames no unit for a lack of memory', () => {
     const [app] = judged(sound, performed([start('app', false), start('web'), port(200)], { lacksMemory: true }));
     expect(app).toMatchObject({ findings: [], reason: 'node2 has too little free memory' });
