@@ -4,6 +4,7 @@
  */
 import { chmodSync, renameSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { moveFolder } from '../../durable/move.ts';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import {
   databaseEntries,
@@ -32,7 +33,7 @@ const movedEntries = (installation: Installation, directory: string): string[] =
 /** Nothing is flushed, because the marker declares the directory unusable until its file systems have been synced. */
 function move({ user }: Installation, names: readonly string[], from: string, to: string): void {
   for (const entry of names.filter((free) => entryAt(user, join(to, free)) === undefined))
-    withRightsOf(user, () => renameSync(join(from, entry), join(to, entry)));
+    withRightsOf(user, () => moveFolder(join(from, entry), join(to, entry), renameSync));
 }
 
 /** A folder such as base cannot move if it is a mount point. The rewind then works in place, and the other files move. */

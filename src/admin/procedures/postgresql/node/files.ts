@@ -2,7 +2,8 @@
 
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { removeDurably, renameDurably } from '../../../../durable/files.ts';
+import { removeDurably } from '../../../../durable/files.ts';
+import { moveFolder } from '../../../../durable/move.ts';
 import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
 import { findUser, type User } from '../../../../io/system/users.ts';
 import { managedFileName } from '../../../../postgresql/server/configuration.ts';
@@ -83,6 +84,6 @@ export class LoggedFiles {
   move(path: string, to: string): void {
     this.makeDirectory(dirname(to), 0o755);
     noteChange(this.#stateDir, { kind: 'moved', path, to });
-    withRightsOf(this.#user, () => renameDurably(path, to));
+    withRightsOf(this.#user, () => moveFolder(path, to));
   }
 }

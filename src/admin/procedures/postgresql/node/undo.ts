@@ -3,6 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { removeDurably, removeEmptyDirectoryDurably, renameDurably } from '../../../../durable/files.ts';
+import { moveAside, unfinished } from '../../../../durable/move.ts';
 import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
 import type { User } from '../../../../io/system/users.ts';
 import { findInstallation } from '../../../../postgresql/server/installation.ts';
@@ -86,6 +87,7 @@ async function reverse(user: User, change: Change): Promise<void> {
     case 'directory':
       return removeDirectory(user, change.path);
     case 'moved':
+      if (existsSync(unfinished(change.to))) withRightsOf(user, () => moveAside(unfinished(change.to), change.path));
       if (existsSync(change.to)) withRightsOf(user, () => renameDurably(change.to, change.path));
       return;
     case 'disabled':

@@ -2,10 +2,10 @@ import { existsSync, lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, wr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { moveAside } from '../../../../../src/admin/procedures/replace/move-aside.ts';
+import { moveAside } from '../../../src/durable/move.ts';
 
-vi.mock('../../../../../src/durable/files.ts', async (original) => {
-  const real = await original<typeof import('../../../../../src/durable/files.ts')>();
+vi.mock('../../../src/durable/files.ts', async (original) => {
+  const real = await original<typeof import('../../../src/durable/files.ts')>();
   const renameDurably = (from: string, to: string) => {
     if (lstatSync(from).isDirectory()) throw Object.assign(new Error('cross-device link'), { code: 'EXDEV' });
     real.renameDurably(from, to);
