@@ -3,7 +3,7 @@ import { accessSync, constants, renameSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { errorCode, ServerError } from '../server/outcome.ts';
-import { runUtility } from '../server/programs.ts';
+import { runUtility, syncFiles } from '../server/programs.ts';
 import type { Installation } from '../server/types.ts';
 import { exists } from '../server/user-files.ts';
 import type { RejoinContext } from './context.ts';
@@ -18,7 +18,7 @@ export async function removeTree({ installation, signal }: RejoinContext, path: 
 }
 
 export async function flush({ installation, signal }: RejoinContext, paths: readonly string[]): Promise<void> {
-  await runUtility(installation, 'sync', ['--', ...paths], signal);
+  await syncFiles(installation, paths, signal);
 }
 
 export async function moveEntries(

@@ -113,3 +113,7 @@ export function lastLines(output: string): string {
   const text = (errors.length > 0 ? errors : lines).slice(-3).join('; ');
   return `${text.replace(/\s+/g, ' ').slice(0, 600).replace(/\.$/, '') || 'no reason was given'}.`;
 }
+
+/** Without `--data`, the `sync` of uutils ignores the files, and waits for every file system. */
+export const syncFiles = (installation: Installation, paths: readonly string[], signal: AbortSignal): Promise<string> =>
+  runUtility(installation, 'sync', ['--data', '--', ...paths], signal);

@@ -3,7 +3,7 @@ import { statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { withRightsOf } from '../../../io/process/spawn-as-user.ts';
 import { ServerError } from '../outcome.ts';
-import { runUtility } from '../programs.ts';
+import { runUtility, syncFiles } from '../programs.ts';
 import type { ServerOptions } from '../types.ts';
 import { ensureDirectory, exists, listDirectory, removeFile } from '../user-files.ts';
 import { isWalFile, walPath } from './status-files.ts';
@@ -73,9 +73,9 @@ export class Copies {
     const temporary = join(dirname(target), 'pairbeat_incomplete');
     try {
       await produce(temporary);
-      await runUtility(installation, 'sync', ['--', temporary], this.#signal);
+      await syncFiles(installation, [temporary], this.#signal);
       await runUtility(installation, 'mv', ['-T', '--', temporary, target], this.#signal);
-      await runUtility(installation, 'sync', ['--', dirname(target)], this.#signal);
+      await syncFiles(installation, [dirname(target)], this.#signal);
     } finally {
       removeFile(installation.user, temporary);
     }
