@@ -9,6 +9,9 @@ import { makeDirectoryDurably } from '../../durable/files.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import { replaceFile } from '../replace-file.ts';
 
+/** SELinux forbids Node.js to run if systemd executes it directly from a folder of libraries. */
+export const launcher = '/usr/bin/env';
+
 /**
  * The unit names the Node.js executable by its path. systemd's PATH lacks directories such as nvm's, and another
  * installed Node.js must not be picked up.
@@ -21,8 +24,9 @@ export function unitFile(name: 'heartbeat' | 'pairbeat-serve' | 'pairbeat-web'):
       '# Written by "pairbeat unit" for this installation of Pairbeat.\n\n',
     )
     .replaceAll(/\/usr\/local\/bin\/(heartbeat|pairbeat)\b/g, (_whole, program) =>
-      [node, productFile(`dist/bin/${program}.js`)].map(escaped).join(' '),
+      [launcher, node, productFile(`dist/bin/${program}.js`)].map(escaped).join(' '),
     )
+    .replace(/^ExecStart=/m, `SyslogIdentifier=${name}\nExecStart=`)
     .replaceAll('/usr/local/lib/node_modules/pairbeat/', productFile(''));
 }
 

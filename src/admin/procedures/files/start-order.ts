@@ -9,6 +9,7 @@ import { productFile } from '../../../io/system/product-files.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { runProgram } from '../../../readiness/program.ts';
 import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
+import { launcher } from '../../local/unit-file.ts';
 import { errorOf } from './services.ts';
 
 const unitPath = '/etc/systemd/system/pairbeat-files.service';
@@ -16,12 +17,13 @@ const linkPath = '/etc/systemd/system/multi-user.target.wants/pairbeat-files.ser
 
 const quoted = (word: string): string => JSON.stringify(word).replaceAll('%', '%%');
 const undoCommand = ({ stateDir }: Folders): string[] => [
+  launcher,
   realpathSync(process.execPath),
   productFile('dist/bin/undo-file-copy.js'),
   stateDir,
 ];
 
-const unitText = (folders: Folders): string => `[Unit]
+export const unitText = (folders: Folders): string => `[Unit]
 Description=Undo an interrupted copy of "pairbeat add files"
 ConditionPathExists=${journalFile(folders)}
 Before=heartbeat.service

@@ -1,10 +1,11 @@
 /** The systemd unit that resumes a task after a boot, or after its command has died. It exists only while the task has a record. */
-import { existsSync, realpathSync, symlinkSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { execa } from 'execa';
 import { makeDirectoryDurably, removeDurably, replaceDurably, syncParent } from '../../../durable/files.ts';
 import { productFile } from '../../../io/system/product-files.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
+import { launcher } from '../../local/unit-file.ts';
 import { type TaskRecords, taskRecordsIn } from './task-record.ts';
 
 const unitPath = '/etc/systemd/system/pairbeat-resume.service';
@@ -12,17 +13,19 @@ const linkPath = '/etc/systemd/system/multi-user.target.wants/pairbeat-resume.se
 
 const quoted = (path: string): string => JSON.stringify(path).replaceAll('%', '%%');
 
-const unitText = (): string => `[Unit]
+export const unitText = (): string => `[Unit]
 Description=Resume an interrupted Pairbeat command
 After=heartbeat.service
 
 [Service]
-ExecStart=${quoted(realpathSync(process.execPath))} ${quoted(productFile('dist/bin/pairbeat.js'))} resume --at-boot
+SyslogIdentifier=pairbeat
+ExecStart=${launcher} ${quoted(realpathSync(process.execPath))} ${quoted(productFile('dist/bin/pairbeat.js'))} resume --at-boot
 `;
 
 function install(): void {
-  if (existsSync(linkPath)) return;
-  replaceDurably(unitPath, unitText(), 0o644);
+  const isEnabled = existsSync(linkPath);
+  if (!isEnabled || readFileSync(linkPath, 'utf8') !== unitText()) replaceDurably(unitPath, unitText(), 0o644);
+  if (isEnabled) return;
   makeDirectoryDurably(dirname(linkPath), 0o755);
   removeDurably(linkPath);
   symlinkSync(unitPath, linkPath);
