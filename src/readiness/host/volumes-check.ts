@@ -2,6 +2,7 @@
 import { traitsOf } from '../../core/agent-kit/traits.ts';
 import { drbdName, isRegistered, markerPath, settingsOf, type VolumeSettings } from '../../core/volume/settings.ts';
 import { namesIn, textAt } from '../../io/health/kernel-files.ts';
+import { forbidsFenceHandler, selinuxObstacle } from '../../io/health/selinux.ts';
 import type { ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext } from '../check.ts';
 import { type ProgramEnd, runProgram } from '../program.ts';
@@ -89,6 +90,8 @@ export const volumesCheck = (host: VolumeHost = realHost): Check => ({
     for (const { id, parameters } of volumes)
       for (const finding of await findingsOf(host, context, settingsOf(parameters)))
         findings.push({ resource: id, ...finding });
+    if (volumes.length > 0 && forbidsFenceHandler(host.textAt))
+      findings.push({ level: 'warning', text: `Set SELinux to permissive mode, because ${selinuxObstacle}.` });
     return { checked: volumes.map(({ id }) => ({ resource: id, what: "DRBD's fence handler" })), findings };
   },
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { findMissingSoftware } from '../../../src/admin/procedures/volume/needs.ts';
 import { volumesCheck } from '../../../src/readiness/host/volumes-check.ts';
 import type { ProgramEnd } from '../../../src/readiness/program.ts';
 import { volumeParameters } from '../../support/drbd-states.ts';
@@ -55,4 +56,19 @@ it.each([
 it('accepts an export of a managed NFS server', async () => {
   const server = { ...volume, id: 'nfs', agent: 'systemd:nfs-server' };
   expect(await findingsWith({ '/proc/fs/nfs/exports': '/srv/data\t*(rw)\n' }, working, [volume, server])).toEqual([]);
+});
+
+it.each([
+  ['1', 'el10', undefined, true],
+  ['1', 'el9', 'pp', true],
+  ['1', 'el9', undefined, false],
+  ['0', 'el10', 'pp', false],
+])("SELinux with enforce=%s on %s and LINBIT's module %s is an obstacle: %s", async (mode, platform, module, is) => {
+  const files: Record<string, string | undefined> = {
+    '/sys/fs/selinux/enforce': mode,
+    '/etc/os-release': `PLATFORM_ID="platform:${platform}"\n`,
+    '/var/lib/selinux/targeted/active/modules/200/drbd/lang_ext': module,
+  };
+  const missing = await findMissingSoftware((path) => files[path] ?? '');
+  expect([await findingsWith(files), missing].map((texts) => texts.join().includes('SELinux'))).toEqual([is, is]);
 });
