@@ -1,7 +1,8 @@
 /** Tells the commands that move resources whether the replicas are current, according to the cluster's model. */
 import { ask } from '../client/connection.ts';
 import type { Problem } from '../core/base/result.ts';
-import type { ClusterResource } from '../protocol/cluster-model.ts';
+import type { ClusterModel, ClusterResource } from '../protocol/cluster-model.ts';
+import { unloggedRemedy } from '../protocol/readiness.ts';
 import { replicationFields } from '../protocol/replication.ts';
 import { unreadyTargets } from './readiness.ts';
 
@@ -26,6 +27,12 @@ export function unsafeMoves(resources: readonly ClusterResource[], from?: string
         : unreadyTargets(resource),
     );
 }
+
+/** Returns a problem for each database whose move would empty unlogged tables, unless that loss has been accepted. */
+export const emptyingMoves = ({ verdict }: ClusterModel, moved: readonly ClusterResource[]): Problem[] =>
+  moved
+    .filter(({ id }) => verdict.reasons.some(({ subject, text }) => subject === id && text.includes(unloggedRemedy)))
+    .map(({ id }) => ({ code: 'move-empties-tables', fields: { resource: id, remedy: unloggedRemedy } }));
 
 /**
  * Returns whether a former primary stays out until an administrator has copied the data. The stock agent `pgsql` reports

@@ -16,6 +16,7 @@ export const replicationMessages: MessageTable = {
     what: '{resource} on {nodes}: {text}.',
     advice: 'The finding ends without a cleanup when its cause is corrected.',
   },
+  'move-empties-tables': { what: 'A move of {resource} would empty an unlogged table.', advice: '{remedy}.' },
   'replication-move-unsafe': {
     what: `A move of {resource} can lose writes, or leave it without a primary: ${cause}`,
     advice: 'Wait until "pairbeat status" shows a current replica, or repair the replication.',

@@ -370,6 +370,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'init-wrong-code': 'no-permission',
   'drill-not-ready': 'unsafe',
   'move-target-not-ready': 'unsafe',
+  'move-empties-tables': 'unsafe',
   'readiness-no-such-difference': 'no-such-object',
   'drill-manual-rejoin': 'unsafe',
   'drill-not-confirmed': 'unsafe',

@@ -97,6 +97,8 @@ export const comparedFolder = 'compared';
 
 /** It begins the name of a compared item that only a PostgreSQL primary lists. */
 export const unloggedItem = 'data in the unlogged table';
+export const unloggedRemedy =
+  'Keep its rows with ALTER TABLE ... SET LOGGED, or run "pairbeat readiness accept --always unlogged"';
 
 /** The name with which `pairbeat readiness accept --always` accepts that Pairbeat is not enabled at boot. */
 export const bootItem = 'heartbeat.service';

@@ -6,7 +6,7 @@ import { failure, type Problem, type Result, success } from '../../core/base/res
 import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { unreadyTargets } from '../readiness.ts';
-import { needsManualRejoin } from '../replication.ts';
+import { emptyingMoves, needsManualRejoin } from '../replication.ts';
 
 export interface DrillPlan {
   readonly mode: 'haresources' | 'crm';
@@ -54,9 +54,11 @@ export function planDrill(status: StatusReport, onlyNode?: string): Result<Drill
 const findingCode = /^(agent-finding$|readiness-|earlier-|survival-not-ready$)/;
 
 /** Each node must be ready, because the resources also return. */
-export function unreadyNodeOf({ resources }: ClusterModel, { rounds }: DrillPlan): Problem | undefined {
-  const moving = resources.filter(({ key }) => rounds.some(({ keys }) => keys.includes(key)));
-  return moving.flatMap((resource) => unreadyTargets({ ...resource, servingOn: [] }))[0];
+export function unreadyNodeOf(cluster: ClusterModel, { rounds }: DrillPlan): Problem | undefined {
+  const moving = cluster.resources.filter(({ key }) => rounds.some(({ keys }) => keys.includes(key)));
+  return (
+    moving.flatMap((resource) => unreadyTargets({ ...resource, servingOn: [] }))[0] ?? emptyingMoves(cluster, moving)[0]
+  );
 }
 
 /** Returns why no round may begin now, as a sentence. */

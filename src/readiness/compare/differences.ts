@@ -1,7 +1,7 @@
 /** Compares the items of one resource with the peer's keyed digests. */
 import { createHmac } from 'node:crypto';
 import { publicText } from '../../core/base/public-text.ts';
-import { type ReadinessFinding, unloggedItem } from '../../protocol/readiness.ts';
+import { type ReadinessFinding, unloggedItem, unloggedRemedy } from '../../protocol/readiness.ts';
 import type { Digests } from './content.ts';
 import type { ResourceRecord } from './record.ts';
 
@@ -80,8 +80,7 @@ export function nextRecord(
 }
 
 const isUnlogged = (name: string): boolean => name.startsWith(unloggedItem);
-const unloggedAdvice =
-  '. A failover empties such a table. Keep its rows with ALTER TABLE ... SET LOGGED, or run "pairbeat readiness accept --always unlogged"';
+const unloggedAdvice = `. A failover empties such a table. ${unloggedRemedy}`;
 
 /** `sides` has the statement of each node by its name. */
 export function differenceFinding(

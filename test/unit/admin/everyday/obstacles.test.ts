@@ -1,8 +1,11 @@
 /** Which answers about a failover also keep a planned move from its target. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { unreadyNodeOf } from '../../../../src/admin/drill/plan.ts';
 import { obstacleToMove } from '../../../../src/admin/everyday/obstacles.ts';
 import { unitsOf } from '../../../../src/admin/everyday/units.ts';
 import type { ClusterModel } from '../../../../src/protocol/cluster-model.ts';
+import { unloggedItem } from '../../../../src/protocol/readiness.ts';
+import { differenceFinding } from '../../../../src/readiness/compare/differences.ts';
 
 const reason = 'node2 has no carrier.';
 
@@ -18,4 +21,35 @@ it.each([
     verdict: { reasons },
   } as unknown as ClusterModel;
   expect(obstacleToMove(cluster, unitsOf(cluster), 'node2')?.reason).toBe(expected);
+});
+
+describe.each([
+  [`${unloggedItem} shop.public.prices`, 'db', true],
+  [`${unloggedItem} shop.public.prices`, 'web', false],
+  ['the setting work_mem', 'db', false],
+])('with %s of db, a planned move of %s', (item, moved, isRefused) => {
+  const side = (digests: Record<string, string>) => ({ digests, changed: [] });
+  const { text } = differenceFinding('db', [item], { node1: side({ [item]: '' }), node2: side({}) } as never);
+  const cluster = {
+    nodes: ['node1', 'node2'].map((name) => ({ name, online: true })),
+    resources: ['db', 'web'].map((id) => ({
+      id,
+      key: id,
+      managed: true,
+      servingOn: ['node1'],
+      on: {},
+      survivesLossOf: {},
+    })),
+    verdict: { reasons: [{ code: 'readiness-difference', subject: 'db', text }] },
+  } as unknown as ClusterModel;
+
+  it(`is refused: ${isRefused}`, () => {
+    const units = unitsOf(cluster).filter(({ members }) => members[0]?.id === moved);
+    expect(obstacleToMove(cluster, units, 'node2')?.remedy.includes('SET LOGGED') === true).toBe(isRefused);
+  });
+
+  it(`is refused in a drill: ${isRefused}`, () => {
+    const problem = unreadyNodeOf(cluster, { rounds: [{ keys: [moved] }] } as never);
+    expect(problem?.code === 'move-empties-tables').toBe(isRefused);
+  });
 });
