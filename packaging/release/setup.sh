@@ -61,6 +61,14 @@ remove)
 	fi
 	! has_systemd || systemctl stop heartbeat.service pairbeat-serve.service pairbeat-web.service || true
 	! has systemctl || systemctl --quiet disable heartbeat.service pairbeat-serve.service pairbeat-web.service pairbeat-sbd.service || true
+	# The peer may run the guarded units, so they must not start at boot without the guard.
+	for file in /etc/systemd/system/*.d/zz-only-the-cluster-starts-this-unit.conf; do
+		unit=$(basename "${file%/*}" .d)
+		if [ -e "$file" ] && [ -e /etc/ha.d/ha.cf ] && ls /etc/systemd/system/*.target.wants/"$unit" >/dev/null 2>&1; then
+			systemctl --quiet disable "$unit"
+			notice "$unit no longer starts at boot. If the peer does not run it, run: systemctl enable $unit"
+		fi
+	done
 	# The managed units return to systemd, which is reloaded after the removal.
 	for file in /etc/systemd/system/*.d/zz-only-the-cluster-starts-this-unit.conf /etc/systemd/system/*.d/zz-pairbeat-postgresql.conf /run/systemd/system/*.d/zz-pairbeat*.conf; do
 		rm -f "$file"

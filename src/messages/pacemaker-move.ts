@@ -212,7 +212,7 @@ const exportRemarks: MessageTable = {
   },
   'export-agent-replaced': {
     what: '{id} uses {stock} instead of {agent}.',
-    advice: 'Install the package resource-agents on both nodes.',
+    advice: 'Install the package resource-agents (on Ubuntu: resource-agents-extra) on both nodes.',
   },
   'export-sbd': {
     what: 'The fence device {id} needs sbd.service, which the switch enables in the place of pairbeat-sbd.',

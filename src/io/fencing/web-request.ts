@@ -18,7 +18,11 @@ interface WebCall {
 
 const answerBytesMax = 8 << 20;
 /** The agents trust the system's authorities, which Node.js may not. */
-const authorityFiles = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt'];
+const authorityFiles = [
+  '/etc/ssl/certs/ca-certificates.crt',
+  '/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem',
+  '/etc/pki/tls/certs/ca-bundle.crt',
+];
 
 let trust: { readonly authorities: string | undefined; readonly context: SecureContext } | undefined;
 

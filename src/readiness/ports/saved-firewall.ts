@@ -19,8 +19,10 @@ export interface SavedRules {
   readonly file: string;
 }
 
-const loaders = [
-  { unit: 'nftables.service', tool: 'nft', file: '/etc/nftables.conf' },
+const nftFileOfEnterpriseLinux = '/etc/sysconfig/nftables.conf';
+
+const loadersWith = (nftFile: string): (SavedRules & { readonly unit: string })[] => [
+  { unit: 'nftables.service', tool: 'nft', file: nftFile },
   { unit: 'netfilter-persistent.service', tool: 'iptables', file: '/etc/iptables/rules.v4' },
   { unit: 'netfilter-persistent.service', tool: 'ip6tables', file: '/etc/iptables/rules.v6' },
 ];
@@ -28,7 +30,7 @@ const loaders = [
 /** A unit that is masked or overridden may not load its usual file. */
 export function rulesAtBoot(): SavedRules[] {
   const enabled = ['sysinit', 'multi-user'].flatMap((name) => namesIn(`/etc/systemd/system/${name}.target.wants`));
-  return loaders.filter(
+  return loadersWith(statusOf(nftFileOfEnterpriseLinux) ? nftFileOfEnterpriseLinux : '/etc/nftables.conf').filter(
     ({ unit }) => enabled.includes(unit) && !namesIn('/etc/systemd/system').some((name) => name.startsWith(unit)),
   );
 }

@@ -151,6 +151,18 @@ describe('a removal', () => {
     expect(output).toContain('The resources move to the peer');
   });
 
+  it('keeps a guarded unit from starting at boot beside the peer, and leaves its subunits alone', () => {
+    for (const unit of ['shop.service', 'worker.service', 'shop-part.service'])
+      put(`etc/systemd/system/${unit}.d/zz-only-the-cluster-starts-this-unit.conf`, '');
+    for (const link of ['multi-user.target.wants/shop.service', 'multi-user.target.wants/ssh.service'])
+      put(`etc/systemd/system/${link}`, '');
+    put('etc/systemd/system/shop.service.wants/shop-part.service', '');
+    put('etc/ha.d/ha.cf', '');
+    const { calls, output } = run('prerm', 'remove');
+    expect(calls.filter((call) => call.includes('disable'))).toEqual(['systemctl --quiet disable shop.service']);
+    expect(output).toContain('systemctl enable shop.service');
+  });
+
   it('does not take the programs away from a daemon that could not be stopped', () => {
     expect(run('prerm', 'remove', { 'heartbeat -k': 4 }).code).not.toBe(0);
   });

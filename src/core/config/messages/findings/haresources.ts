@@ -151,7 +151,8 @@ export const haresourcesTexts = {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ type, path }) => `the OCF agent ${type} is not installed as ${path}: the group could not start here`,
-    advice: () => 'Install it on both nodes, or correct its name. Most agents are in the package resource-agents.',
+    advice: () =>
+      'Install it on both nodes, or correct its name. Most agents are in the package resource-agents (on Ubuntu: resource-agents-extra).',
   },
   'resource-script-missing': {
     severity: 'warning',
@@ -205,7 +206,7 @@ export const haresourcesTexts = {
       `the script ${type} needs ${file}, which this machine does not have: the group could not start here`,
     advice: ({ file }) =>
       /ocf|heartbeat/.test(String(file))
-        ? 'It comes with the package resource-agents: install it on both nodes, and keep it with `apt-mark manual resource-agents`.'
+        ? 'It comes with the package resource-agents (on Ubuntu: resource-agents-extra): install it on both nodes, and keep it with `apt-mark manual resource-agents`.'
         : 'Install the package that provides it on both nodes.',
   },
   'address-cannot-start': {
