@@ -14,7 +14,7 @@ export const PostgreSQL = defineAgent<ParameterName>({
   name: 'PostgreSQL',
   summary: 'PostgreSQL with a synchronous replica that repairs itself',
   description:
-    'Runs PostgreSQL 15 or later as a primary and a synchronous replica. It promotes only a copy that has every acknowledged write, and turns a former primary into the replica. It works only in crm mode, as a promotable clone, and needs a fence device or a witness with watchdogs. `pairbeat add postgresql` sets it up.',
+    'Runs PostgreSQL 13 or later as a primary and a synchronous replica. It promotes only a copy that has every acknowledged write, and turns a former primary into the replica. It works only in crm mode, as a promotable clone, and needs a fence device or a witness with watchdogs. `pairbeat add postgresql` sets it up.',
   parameters,
   argumentNames: [],
   check: checkParameters,

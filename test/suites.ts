@@ -479,7 +479,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'postgresql-server',
-    purpose: 'Start, promotion and rejoin of PostgreSQL 15 and 17 on loopback',
+    purpose: 'Start, promotion and rejoin of PostgreSQL 13 to 18 on loopback',
     tier: 'release',
     program: vitest('system/postgresql-server/'),
     needs: ['root', 'conda'],

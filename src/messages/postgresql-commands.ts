@@ -39,8 +39,9 @@ export const postgresqlCommandMessages = {
   },
   'postgresql-not-installed': {
     what: 'The server of PostgreSQL[ {version}] is not installed on {node}[, which has version {found}].',
-    meaning: 'Both nodes need the same major version, 15 or later.',
-    advice: 'Install it there, on Debian with "apt install postgresql[-{version}]".',
+    meaning: 'Both nodes need the same major version, 13 or later.',
+    advice:
+      'Install it there with "apt install postgresql[-{version}]". On Enterprise Linux, run "dnf install postgresql-server", and on the host of the command also "postgresql-setup --initdb".',
   },
   'postgresql-several-clusters': {
     what: '{node} has several PostgreSQL clusters: {clusters}.',
@@ -48,7 +49,8 @@ export const postgresqlCommandMessages = {
   },
   'postgresql-no-such-cluster': {
     what: '{node} has no initialized PostgreSQL cluster {cluster}.',
-    advice: 'Choose one from "pg_lsclusters" with --cluster, or create it with pg_createcluster or initdb.',
+    advice:
+      'Choose one from "pg_lsclusters" with --cluster, or create it with pg_createcluster. On Enterprise Linux, run "postgresql-setup --initdb".',
   },
   'postgresql-cluster-unusable': {
     what: 'A PostgreSQL cluster on {node} cannot be used.',

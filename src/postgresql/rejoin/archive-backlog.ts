@@ -4,6 +4,7 @@ import { isSegment, parseQueue, type Queue, queueMax, queuePath } from '../serve
 import { isWalFile } from '../server/archive/status-files.ts';
 import { readConfiguration } from '../server/configuration.ts';
 import { parseLsn } from '../server/lsn.ts';
+import { segmentSuffix } from '../server/timelines.ts';
 import type { Installation, Lsn } from '../server/types.ts';
 import type { Primary } from './primary.ts';
 
@@ -20,7 +21,7 @@ export interface Backlog {
 const backlogSql = `
   WITH first AS MATERIALIZED (SELECT pg_current_wal_lsn() AS position,
     translate(encode(pg_read_binary_file('${queuePath}', 0, ${queueMax * 60}, true), 'escape'), E'|\\n', '') AS queue)
-  SELECT position, pg_walfile_name(position + 1), pg_size_bytes(current_setting('wal_segment_size')), queue,
+  SELECT position, left(pg_walfile_name(position), 8), pg_size_bytes(current_setting('wal_segment_size')), queue,
     array_to_string(ARRAY(SELECT left(name, -6) FROM pg_ls_dir('pg_wal/archive_status', true, false) name
       WHERE name LIKE '%.ready' AND position IS NOT NULL AND current_setting('archive_mode') <> 'off' ORDER BY 1 LIMIT ${queueMax + 2}), ' ')
   FROM first`;
@@ -30,7 +31,8 @@ export const archivesOnlyAsPrimary = (installation: Installation): boolean =>
   /^(on|true|yes|1)$/i.test(readConfiguration(installation).values.get('archive_mode') ?? '');
 
 export async function readBacklog(primary: Primary): Promise<Backlog> {
-  const [position, current = '', size = '', text = '', listing = ''] = await primary.ask(backlogSql);
+  const [position, timeline = '', size = '', text = '', listing = ''] = await primary.ask(backlogSql);
+  const current = timeline + segmentSuffix(parseLsn(position), Number(size));
   const theirs = parseQueue(text);
   const ready = new Set(listing.split(' ').filter(isWalFile));
   const names = [...new Set([...ready, ...theirs.waiting])].sort();

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { authenticationOf } from '../access/authentication.ts';
 import { readConfiguration } from '../server/configuration.ts';
+import { noIdleTimeout } from '../server/connection.ts';
 import { ensureWorkDirectory } from '../server/root-directories.ts';
 import { replicaSlot } from '../server/slots.ts';
 import type { ServerOptions, Upstream } from '../server/types.ts';
@@ -14,7 +15,6 @@ const sessionSettings = [
   'tcp_keepalives_idle=5',
   'tcp_keepalives_interval=5',
   'statement_timeout=0',
-  'idle_session_timeout=0',
   // The primary would compile pg_rewind's query for the list of files, which takes far longer than running it.
   'jit=off',
   'search_path=pg_catalog',
@@ -49,7 +49,12 @@ export function conninfo(server: ServerOptions, parameters: ConnectionParameters
   const name = client === 'replica' ? replicaSlot : 'pairbeat_rejoin';
   // A server process that is told to exit blocks while it sends that error to a dead client, and keeps its slot.
   const deadClientMs = client === 'replica' ? 2 * server.replicaTimeoutMs : toolTimeoutMs;
-  const options = [`tcp_user_timeout=${deadClientMs}`, ...sessionSettings].map((setting) => `-c ${setting}`).join(' ');
+  const settings = [
+    `tcp_user_timeout=${deadClientMs}`,
+    ...sessionSettings,
+    ...noIdleTimeout(server.installation.version),
+  ];
+  const options = settings.map((setting) => `-c ${setting}`).join(' ');
   const quote = (text: string): string => (/^[\w./:,-]+$/.test(text) ? text : `'${text.replace(/['\\]/g, '\\$&')}'`);
   return Object.entries({ ...parameters, application_name: name, options })
     .filter(([, value]) => value !== undefined)

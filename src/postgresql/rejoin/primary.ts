@@ -35,7 +35,7 @@ const queryMs = 30_000;
 /** Enough for a WAL segment of 128 MB in base64. */
 const downloadMaxBytes = 200_000_000;
 /** The server's own message may be translated, but two spaces always follow its severity. */
-const refusalByServer = /failed: [^:\n]+: {2}/;
+const refusalByServer = /(failed|error): [^:\n]+: {2}/;
 
 const parseTablespaces = jsonParser({
   type: 'array',
@@ -106,14 +106,17 @@ export class Primary {
   }
 
   /**
-   * pg_rewind 15 reads the primary's timeline from its last checkpoint. The checkpoint also removes the WAL before
+   * Before version 16, pg_rewind reads the primary's timeline from its last checkpoint. The checkpoint also removes the WAL before
    * `neededFrom`, which pg_rewind would otherwise copy.
    */
   async prepareRewind(neededFrom: Lsn): Promise<void> {
     const position = `'${formatLsn(neededFrom)}'`;
     const advance = `SELECT pg_replication_slot_advance(slot_name, ${position}) FROM ${slots}
       WHERE slot_name IN ('${replicaSlot}', '${rewindSlot}') AND NOT active AND restart_lsn < ${position} AND wal_status <> 'lost'`;
-    await this.ask(`${advance}; CHECKPOINT`, checkpointMs);
+    // Before version 15, only a superuser may run CHECKPOINT. A backup begins with one, and ends with its session.
+    const checkpoint =
+      this.#options.installation.version >= 15 ? 'CHECKPOINT' : "SELECT pg_start_backup('pairbeat', true, false)";
+    await this.ask(`${advance}; ${checkpoint}`, checkpointMs);
   }
 
   async bytes(): Promise<number> {
@@ -154,8 +157,9 @@ export class Primary {
   /** Returns the columns of the last row. */
   async ask(sql: string, timeoutMs = queryMs, options: readonly string[] = []): Promise<string[]> {
     const { installation, replicationUser } = this.#options;
+    const role = installation.version >= 14 ? 'primary' : 'read-write';
     const run = (asSender: boolean): Promise<ProgramResult> => {
-      const target = `${this.conninfo('tool')} target_session_attrs=primary${asSender ? ' replication=database' : ''}`;
+      const target = `${this.conninfo('tool')} target_session_attrs=${role}${asSender ? ' replication=database' : ''}`;
       const args = ['-XAtqw', ...options, '-d', target, '-c', '\\echo :HOST', '-c', sql];
       return runProgram(installation, 'psql', args, { signal: this.#signal, timeoutMs });
     };

@@ -33,13 +33,15 @@ const sessionSettings = [
   // A wait for a client's lock must not look like a hung server.
   'lock_timeout=1000',
   'statement_timeout=0',
-  'idle_session_timeout=0',
   'default_transaction_read_only=off',
   'default_transaction_isolation=read\\ committed',
   'log_statement=none',
   'log_min_duration_statement=-1',
   'log_min_error_statement=panic',
 ];
+
+/** Version 13 refuses a session with this setting. */
+export const noIdleTimeout = (version: number): string[] => (version >= 14 ? ['idle_session_timeout=0'] : []);
 
 /** The SQLSTATE of a server that starts, recovers or shuts down. */
 const cannotConnectNow = '57P03';
@@ -151,7 +153,7 @@ export class Connection {
       password: () => Promise.reject(new Error(`pg_hba.conf must begin with "local all ${user.name} peer"`)),
       ssl: false,
       application_name: 'pairbeat',
-      options: [...sessionSettings, ...foreign].map((setting) => `-c ${setting}`).join(' '),
+      options: [...sessionSettings, ...noIdleTimeout(version), ...foreign].map((setting) => `-c ${setting}`).join(' '),
       types: { getTypeParser: () => String },
       stream: () => socket,
       ...(isReplication ? { replication: 'database' } : {}),

@@ -10,8 +10,8 @@ import { runProgram } from './programs.ts';
 import type { Installation, InstallationHints, Outcome } from './types.ts';
 import { exists, listDirectory, readText } from './user-files.ts';
 
-/** Earlier versions lack the role pg_checkpoint, which a rewind without a superuser needs. */
-const oldestVersion = 15;
+/** Earlier versions cannot limit the WAL that a slot retains. */
+export const oldestVersion = 13;
 export const neededPrograms: readonly string[] = ['postgres', 'psql', 'pg_controldata', 'pg_rewind', 'pg_basebackup'];
 
 interface Cluster {
@@ -62,7 +62,7 @@ async function findSystemUser(name: string): Promise<User> {
 
 function checkVersion(version: number): void {
   if (version >= oldestVersion) return;
-  const message = `PostgreSQL ${version} is not supported. Upgrade the database to version ${oldestVersion} or newer.`;
+  const message = `PostgreSQL ${version} is not supported. Upgrade the database to version ${oldestVersion} or newer, such as that of the package postgresql, or postgresql-server on Enterprise Linux.`;
   throw new ServerError('unsupported-version', message);
 }
 

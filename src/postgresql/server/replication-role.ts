@@ -37,7 +37,8 @@ export function ensureReplicationRole(
       'SET synchronous_commit = local',
       `${unwrap(found).length === 0 ? 'CREATE' : 'ALTER'} ROLE ${role} LOGIN REPLICATION INHERIT ${secret}`,
       `GRANT CONNECT ON DATABASE postgres TO ${role}`,
-      `GRANT pg_checkpoint, pg_read_all_stats TO ${role}`,
+      `GRANT pg_read_all_stats TO ${role}`,
+      `GRANT ${installation.version >= 15 ? 'pg_checkpoint' : 'EXECUTE ON FUNCTION pg_start_backup'} TO ${role}`,
       `GRANT EXECUTE ON FUNCTION ${rewindFunctions.join(', ')} TO ${role}`,
     ];
     unwrap(await queryOnce(installation, statements.join(';'), options));

@@ -17,11 +17,11 @@ export const detached: Mode = { role: 'standby', conninfo: '' };
 type Values = ReadonlyMap<string, string>;
 
 /** These shorten a rejoin, and apply unless the administrator has set a value. */
-const defaultsFor = (mode: Mode): Record<string, string> => ({
+const defaultsFor = (mode: Mode, version: number): Record<string, string> => ({
   // pg_rewind copies every file in pg_wal, including up to max_wal_size of segments that only await their reuse.
   // But commits stall while a segment is created, so a primary recycles once its peer has joined.
   wal_recycle: mode.role === 'primary' && mode.recyclesWal ? 'on' : 'off',
-  recovery_init_sync_method: 'syncfs',
+  ...(version >= 14 && { recovery_init_sync_method: 'syncfs' }),
 });
 
 /** `own` holds the administrator's values. */
@@ -99,7 +99,7 @@ export function writeSettings(options: ServerOptions, mode: Mode): boolean {
     ...managedSettings(mode, own, options),
     ...(installation.version >= 17 && slotSettings(mode, own)),
   };
-  const unset = Object.entries(defaultsFor(mode)).filter(([name]) => !own.has(name));
+  const unset = Object.entries(defaultsFor(mode, installation.version)).filter(([name]) => !own.has(name));
   const lines = [...Object.entries(settings), ...unset].map(([name, value]) => `${name} = ${quoted(value)}\n`);
   const text = `# Pairbeat rewrites this file. Put your own settings in postgresql.conf.\n${lines.join('')}`;
   const wasIncluded = !ensureInclude(installation, settings);

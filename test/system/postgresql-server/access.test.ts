@@ -81,7 +81,7 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
     ['nothing', '5200000008000000005a0000000549'],
   ])('sends nothing to a listener that asks for %s', async (_, request) => {
     const replica = await Node.create(version);
-    configure(replica, ofRelease110('127.0.0.1'), version === 15);
+    configure(replica, ofRelease110('127.0.0.1'), version <= 15);
     const received: string[] = [];
     const port = await listen((socket) =>
       socket.on('data', (bytes: Buffer) => {
@@ -141,7 +141,8 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
     ] as const)
       linkSync(join(replica.home, from), join(libpqFolder(replica), to));
     appendFileSync(primary.installation.config, `ssl_ca_file = '${replica.home}/cert.pem'\n`);
-    for (const method of ['md5', 'trust', 'password', 'cert']) {
+    // An earlier libpq ignores HOME, by which this test gives it the client's certificate.
+    for (const method of ['md5', 'trust', 'password', ...(version >= 15 ? ['cert'] : [])]) {
       for (const node of [primary, replica]) configure(node, [`hostssl all,replication all 0.0.0.0/0 ${method}`]);
       await replica.shutDown();
       await restart(primary);

@@ -26,7 +26,10 @@ async function archivingPair(version: number) {
     repair: () => chmodSync(path, 0o700),
     async segment(node: Node) {
       await node.write('in-segment');
-      const name = await node.sql('SELECT pg_walfile_name(pg_switch_wal() - 1)');
+      // Before version 17, the name at the end of a segment is that segment's.
+      const name = await node.sql(
+        `SELECT pg_walfile_name(pg_switch_wal()${node.installation.version >= 17 ? ' - 1' : ''})`,
+      );
       contents.set(name, readFileSync(join(node.installation.pgdata, 'pg_wal', name)));
       await node.write('after-segment');
       return name;

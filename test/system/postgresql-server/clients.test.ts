@@ -59,7 +59,7 @@ describe.each(versions)('the clients of PostgreSQL %i', (version) => {
 
   it('disturb neither the observation nor a move by locking system views', async () => {
     const [first, second] = await pairWith(version);
-    await admitShop(first, 'IN ROLE pg_write_all_data');
+    await admitShop(first, version >= 14 ? 'IN ROLE pg_write_all_data' : 'SUPERUSER');
     await (await connect(first)).query('BEGIN; LOCK pg_settings, pg_stat_wal_receiver, pg_file_settings');
     await first.write('replicates-the-locks');
     expect(await first.observe(patienceMs)).toMatchObject({ kind: 'primary', isSynchronousConfigured: true });

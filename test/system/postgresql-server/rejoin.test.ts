@@ -109,7 +109,9 @@ describe.each(versions)('a rejoin on PostgreSQL %i', (version) => {
     unwrap(await replica.startStandby(never));
     const conninfo = new Primary(replica.options, replica.request(primary).upstream, never).conninfo('replica');
     replica.apply({ role: 'standby', conninfo });
-    await soon(() => expect(replica.logs()).toMatch(/End of WAL reached on timeline 3.*waiting for WAL/s));
+    // Earlier versions do not log the wait.
+    const stalled = `End of WAL reached on timeline 3${version >= 15 ? '.*waiting for WAL' : ''}`;
+    await soon(() => expect(replica.logs()).toMatch(new RegExp(stalled, 's')));
     expect(await replica.join(primary)).toBe('follow');
   });
 
@@ -182,8 +184,15 @@ describe.each(versions)('a rejoin on PostgreSQL %i', (version) => {
     await primary.sql('ALTER SYSTEM SET max_connections = 150');
     await primary.shutDown();
     await primary.becomePrimary();
-    await soon(async () => expect(await replica.sql('SELECT pg_is_wal_replay_paused(), pg_reload_conf()')).toBe('t'));
-    expect(await replica.observe(patienceMs)).toMatchObject({ isStreaming: false });
+    if (version >= 14) {
+      await soon(async () => expect(await replica.sql('SELECT pg_is_wal_replay_paused(), pg_reload_conf()')).toBe('t'));
+      expect(await replica.observe(patienceMs)).toMatchObject({ isStreaming: false });
+    } else
+      await soon(async () => {
+        // Version 13 ends the server instead.
+        await replica.sql('SELECT pg_reload_conf()').catch(() => {});
+        expect(await replica.observe(patienceMs)).toEqual({ kind: 'stopped', hasOrphans: false });
+      });
     expect(await replica.join(primary)).toBe('follow');
   });
 

@@ -19,12 +19,12 @@ import type { Outcome, ServerOptions } from '../../../src/postgresql/server/type
 import { soon } from '../../support/soon.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
-export const versions = [15, 17];
+export const versions = [13, 14, 15, 16, 17, 18];
 export const password = `pl:an\\ted 'secret`;
 export const never: AbortSignal = new AbortController().signal;
 export const patienceMs = 60_000;
 
-/** A Debian release has only one version, so the other comes from conda-forge. */
+/** A Debian release has only one version, so the others come from conda-forge. */
 function programsOf(version: number): string {
   const debian = `/usr/lib/postgresql/${version}/bin`;
   if (existsSync(join(debian, 'postgres'))) return debian;

@@ -1,7 +1,9 @@
 /** Decides which data becomes the primary, and what happens to the peer's. It is pure. */
+
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { allPrimitives } from '../../../core/cib/lookup.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { oldestVersion } from '../../../postgresql/server/installation.ts';
 import type { Both } from '../init/host.ts';
 import { type Database, databasesIn, hintsOf, lostOptions, valueIn } from './configured.ts';
 import { type Cluster, labelOf, type Survey } from './node/steps.ts';
@@ -26,7 +28,8 @@ function managerOf(cib: Cib, cluster: Cluster): string | undefined {
 
 function newCluster([here, there]: Both<Survey>): Result<Cluster> {
   const version = here.versions.findLast((own) => there.versions.includes(own)) ?? here.versions.at(-1);
-  if (version === undefined || version < 15) return failure('postgresql-not-installed', { node: here.networks.name });
+  if (version === undefined || version < oldestVersion)
+    return failure('postgresql-not-installed', { node: here.networks.name });
   return success({
     version,
     pgdata: `/var/lib/postgresql/${version}/main`,

@@ -58,7 +58,7 @@ export const interruptedArchivingCheck: Check = {
 };
 
 const archivesSql = `SELECT current_setting('archive_mode') <> 'off'
-  AND current_setting('archive_command') || current_setting('archive_library') <> '' AS archives`;
+  AND concat(current_setting('archive_command'), current_setting('archive_library', true)) <> '' AS archives`;
 
 export const replicaArchiverCheck: Check = {
   intervalMs: 45_000,

@@ -4,6 +4,7 @@ import ipaddr from 'ipaddr.js';
 import type { Finding } from '../../../core/findings/report.ts';
 import { isLoopback, sourceMatches } from '../../access/rules.ts';
 import type { Row } from '../../server/types.ts';
+import { readText } from '../../server/user-files.ts';
 import { type CheckContext, rowsOf, warning } from '../check.ts';
 import { accessError } from './stamp.ts';
 
@@ -23,19 +24,24 @@ const kinds = {
   ident: { from: 'pg_ident_file_mappings()', key: 'map_name', effect: 'the server cannot load its user name maps' },
 } as const;
 
+/** A server before version 15 does not show its user name maps, so each line counts as a whole. */
+const mapLines = (text = ''): Row[] =>
+  (text.match(/^[ \t]*[^#\s][^#\n]*/gm) ?? []).map((line) => ({ map_name: line.trim().replace(/\s+/g, ' ') }));
+
 export async function readAccessFile(
   context: CheckContext,
   kind: keyof typeof kinds,
   path: string,
 ): Promise<AccessFile> {
   const { from, key, effect } = kinds[kind];
-  const { user } = context.server.installation;
+  const { user, version } = context.server.installation;
   const code = accessError(user, path, constants.R_OK);
   if (code === 'ENOENT' && kind === 'ident') return { rows: [], paths: [path], errors: [] };
   if (code !== undefined) {
     const text = `${user.name} cannot read ${path} (${code}), so ${effect}. Restore the file and its owner.`;
     return { rows: undefined, paths: [path], errors: [warning(text)] };
   }
+  if (kind === 'ident' && version < 15) return { rows: mapLines(readText(user, path)), paths: [path], errors: [] };
   const rows = await rowsOf(context, `SELECT * FROM ${from}`);
   const paths = [...new Set([path, ...rows.flatMap((row) => row['file_name'] ?? [])])];
   const faulty = rows.find((row) => row[key] === null);

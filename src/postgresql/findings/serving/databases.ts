@@ -28,16 +28,22 @@ const listSql = `
   SELECT datname, xmin, datcollate, datctype, pg_current_snapshot() AS transactions FROM pg_database
   WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template1' ORDER BY datname LIMIT 1000`;
 
+/** Before version 15, a database records no version, but initdb has recorded one for the collation of the same locale. */
+const outdatedDefaultSql = (version: number): string =>
+  version >= 15
+    ? "'default' FROM pg_database WHERE datcollversion <> pg_database_collation_actual_version(oid)"
+    : `collname FROM pg_database, pg_collation c WHERE CASE WHEN collname ILIKE replace(datcollate, '-', '')
+        THEN collversion <> pg_collation_actual_version(c.oid) END`;
+
 /** Objects of users have IDs from 16384 on. pg_tle installs extensions without files. An extension's own unlogged tables are intended. */
-const needsSql = `
+const needsSql = (version: number): string => `
   WITH used AS MATERIALIZED (SELECT * FROM pg_collation WHERE oid = ANY (ARRAY(
     SELECT DISTINCT refobjid FROM pg_depend WHERE refclassid = 'pg_collation'::regclass)))
   SELECT *, '' AS path FROM (
   SELECT 'library' AS kind, probin AS name FROM pg_proc WHERE oid >= 16384 AND probin IS NOT NULL
   UNION SELECT 'locale', unnest(ARRAY[collcollate, collctype]) FROM used WHERE collprovider = 'c'
   UNION SELECT 'outdated', collname FROM used WHERE collversion <> pg_collation_actual_version(oid)
-  UNION SELECT 'outdated', 'default' FROM pg_database
-    WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)
+  UNION SELECT 'outdated', ${outdatedDefaultSql(version)} AND datname = current_database()
   UNION SELECT 'extension', extname FROM pg_extension WHERE NOT EXISTS (SELECT FROM pg_extension WHERE extname = 'pg_tle')
   UNION SELECT 'dictionary', found[2] || '.' || suffix
     FROM pg_ts_dict d JOIN pg_ts_template t ON t.oid = dicttemplate,
@@ -88,7 +94,8 @@ export class Databases {
 
 /** Returns undefined if a lock, an access rule or load prevents the query. */
 async function needsOf({ server, signal }: CheckContext, database: string, row: Row): Promise<Need[] | undefined> {
-  const answer = await queryOnce(server.installation, needsSql, { database, timeoutMs: 5000, signal, isForeign: true });
+  const sql = needsSql(server.installation.version);
+  const answer = await queryOnce(server.installation, sql, { database, timeoutMs: 5000, signal, isForeign: true });
   signal.throwIfAborted();
   const locales = [...new Set([row['datcollate'] ?? 'C', row['datctype'] ?? 'C'])];
   if (answer.ok)

@@ -69,7 +69,7 @@ describe('the search for an installation', () => {
   });
 
   it.each([
-    ['an old version', debian(14), {}, 'unsupported-version'],
+    ['an old version', debian(12), {}, 'unsupported-version'],
     ['programs of another version', { ...debian(17), 'data17/PG_VERSION': '16' }, {}, 'not-installed'],
     ['a machine without a cluster', {}, {}, 'not-installed'],
     ['a relative path', debian(17), { pgdata: 'data' }, 'bad-configuration'],

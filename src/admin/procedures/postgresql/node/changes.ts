@@ -134,7 +134,7 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     files.edit(config, (text) => editMain(withoutStockIncludes(text)));
     files.edit(join(pgdata, 'postgresql.auto.conf'), editAuto);
     const { hbaFile } = readConfiguration(installation);
-    files.edit(hbaFile, (text) => withAccessRules(text, access));
+    files.edit(hbaFile, (text) => withAccessRules(text, access, installation.version));
     files.edit(hbaFile, (text) => roleRules(installation, replicationRole, [], true).wanted ?? text);
     // The agent creates its slots and these two files.
     noteChange(stateDir, { kind: 'slots', location });

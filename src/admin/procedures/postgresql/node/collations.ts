@@ -7,8 +7,12 @@ import { databasesOf, valuesOf } from './clusters.ts';
 import type { CollationLibrary } from './steps.ts';
 
 /** PostgreSQL records no version for a collation that compares bytes or code points. */
-const providersSql = `
-  SELECT datlocprovider AS value FROM pg_database WHERE pg_database_collation_actual_version(oid) IS NOT NULL
+const defaultProviderSql = (version: number): string =>
+  version >= 15
+    ? 'datlocprovider AS value FROM pg_database WHERE pg_database_collation_actual_version(oid) IS NOT NULL'
+    : `'c'::"char" AS value FROM pg_database WHERE datcollate !~* '^(C|POSIX)([.]|$)'`;
+const providersSql = (version: number): string => `
+  SELECT ${defaultProviderSql(version)}
   UNION SELECT collprovider FROM pg_collation WHERE collversion IS NOT NULL
     AND oid IN (SELECT refobjid FROM pg_depend WHERE refclassid = 'pg_collation'::regclass UNION SELECT attcollation FROM pg_attribute)`;
 
@@ -35,6 +39,6 @@ export async function usedLibraries(installation: Installation): Promise<Collati
   if (findPostmaster(installation) === undefined) return installed;
   const providers: string[] = [];
   for (const database of await databasesOf(installation))
-    providers.push(...(await valuesOf(installation, providersSql, database)));
+    providers.push(...(await valuesOf(installation, providersSql(installation.version), database)));
   return installed.filter(({ name }) => providers.includes(name === 'ICU' ? 'i' : 'c'));
 }

@@ -21,9 +21,11 @@ export function admitsRemoteClients(hba: string): boolean {
 }
 
 /** The first matching rule decides. So those for replication come first, and those for clients override none. */
-export function withAccessRules(hba: string, { nodeAddresses, clientNetworks }: Access): string {
+export function withAccessRules(hba: string, { nodeAddresses, clientNetworks }: Access, version: number): string {
+  // Version 13 stores passwords as MD5 by default. This method accepts those too.
+  const method = version >= 14 ? 'scram-sha-256' : 'md5';
   const first = accessRules(replicationRole, nodeAddresses).map((rule) => rule + note);
-  const last = clientNetworks.map((network) => `host all all ${network} scram-sha-256${note}`);
+  const last = clientNetworks.map((network) => `host all all ${network} ${method}${note}`);
   return textOf([...first, ...linesOf(hba).filter((line) => !first.includes(line) && !last.includes(line)), ...last]);
 }
 

@@ -17,11 +17,16 @@ it.each([
 
 it("puts replication before the administrator's rules and clients after them, once", () => {
   const access = { nodeAddresses: ['192.0.2.2'], clientNetworks: ['192.0.2.0/24'], setsListenAddresses: false };
-  const edited = withAccessRules('host all all all reject', access);
+  const edited = withAccessRules('host all all all reject', access, 17);
   expect(edited).toMatch(
     /^host replication \w+ 192.0.2.2\/32 .*\nhost all all all reject\nhost all all 192.0.2.0\/24 scram/s,
   );
-  expect(withAccessRules(edited, access)).toBe(edited);
+  expect(withAccessRules(edited, access, 17)).toBe(edited);
+});
+
+it('admits the MD5 passwords that version 13 stores, but not for replication', () => {
+  const access = { nodeAddresses: ['192.0.2.2'], clientNetworks: ['192.0.2.0/24'], setsListenAddresses: false };
+  expect(withAccessRules('', access, 13).match(/md5|scram/g)).toEqual(['scram', 'scram', 'md5']);
 });
 
 it('sets listen_addresses after every include, once', () => {
