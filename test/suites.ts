@@ -719,7 +719,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'task-data',
-    purpose: 'The plans and the status name data that would stay behind, and no logs or caches',
+    purpose: 'A unit stays with its local data, and logs or caches are no such data',
     tier: 'release',
     program: program('system/tasks/data.ts'),
     needs: ['hosts'],

@@ -1,10 +1,14 @@
 /** Asks both nodes whether they could serve, for `pairbeat readiness` and before a planned move. */
 import { ask } from '../client/connection.ts';
-import { publicText } from '../core/base/public-text.ts';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { ClusterModel, ClusterResource } from '../protocol/cluster-model.ts';
-import { type Acceptance, isNamedBy, type ReadinessAnswer, readinessWaitMs } from '../protocol/readiness.ts';
-import type { StatusReport } from '../protocol/status.ts';
+import {
+  type Acceptance,
+  findingCodes,
+  isNamedBy,
+  type ReadinessAnswer,
+  readinessWaitMs,
+} from '../protocol/readiness.ts';
 
 const answerMarginMs = 10_000;
 
@@ -53,38 +57,30 @@ export async function acceptDifferences(runDir: string, { scope, names }: Accept
   return after.value.isCurrent || ended.length > 0 ? success(ended) : failure('readiness-unfinished');
 }
 
-/** Returns a warning for each folder with data whose resource has left it since `before`. */
-export async function dataLeftBehind(runDir: string, { readiness = [], cluster }: StatusReport): Promise<string[]> {
-  const serves = (model: ClusterModel | undefined, id: string | undefined, node: string): boolean =>
-    model?.resources.some((one) => one.id === id && one.servingOn.includes(node)) === true;
-  const atRisk = readiness.flatMap(({ node, findings }) =>
-    findings.flatMap(({ level, folder, resource }) =>
-      level === 'warning' && folder && serves(cluster, resource, node) ? [{ node, folder, resource }] : [],
-    ),
-  );
-  const now = atRisk.length === 0 ? undefined : await ask(runDir, 'status', {});
-  return atRisk
-    .filter(({ resource, node }) => now?.ok && !serves(now.value.cluster, resource, node))
-    .map(({ node, folder, resource }) =>
-      publicText(
-        `Warning: The data of ${resource} in ${folder} has stayed on ${node}, so its clients miss it now. "pairbeat status" shows your choices.`,
-        500,
-      ),
-    );
-}
-
 /** Returns why the node that does not serve this resource could not take it. */
 export const unreadyTargets = ({ id, on, servingOn }: ClusterResource): Problem[] =>
-  Object.entries(on).flatMap(([node, { unready: text }]) =>
+  Object.entries(on).flatMap(([node, { unready: text, unreadyCode }]) =>
     text === undefined || servingOn.includes(node)
       ? []
-      : [{ code: 'move-target-not-ready', fields: { resource: id, node, text } }],
+      : [
+          {
+            code: unreadyCode === findingCodes.data ? 'move-leaves-data' : 'move-target-not-ready',
+            fields: { resource: id, node, text },
+          },
+        ],
   );
+
+/** Returns the cluster as a move sees it that stops the units with local data, and leaves them behind. */
+export const leavingData = (cluster: ClusterModel): ClusterModel => ({
+  ...cluster,
+  resources: cluster.resources.map((resource) => (resource.data ? { ...resource, servingOn: [] } : resource)),
+  verdict: { ...cluster.verdict, reasons: cluster.verdict.reasons.filter(({ code }) => code !== 'unit-data-parted') },
+});
 
 /** Returns the cluster as a forced move sees it. */
 export const assumingReady = (cluster: ClusterModel): ClusterModel => ({
   ...cluster,
-  resources: cluster.resources.map((resource) => ({
+  resources: leavingData(cluster).resources.map((resource) => ({
     ...resource,
     on: Object.fromEntries(Object.entries(resource.on).map(([node, { unready: _, ...there }]) => [node, there])),
   })),

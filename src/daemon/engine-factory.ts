@@ -38,7 +38,7 @@ import { nodeZlib } from '../io/system/zlib.ts';
 import { healthCapability } from '../protocol/health-failover.ts';
 import { setupCapability } from '../protocol/postgresql-setup.ts';
 import { procedureCapability, stepSerialCapability } from '../protocol/procedures.ts';
-import { readinessCapability, sealedCapability } from '../protocol/readiness.ts';
+import { readinessCapability, sealedCapability, unitRecordsCapability } from '../protocol/readiness.ts';
 import { requestsCapability } from '../protocol/requests.ts';
 import { unitGuardCapability } from '../protocol/unit-guard.ts';
 import { notifiedTargets } from './checks/targets.ts';
@@ -98,6 +98,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
       healthCapability,
       readinessCapability,
       sealedCapability,
+      unitRecordsCapability,
       stepSerialCapability,
       ...(inputs.isPhysical === true ? [physicalCapability] : []),
     ],

@@ -72,6 +72,7 @@ import { markedIfDeleted } from './units/deleted-stop.ts';
 import { ManagedUnits } from './units/managed-units.ts';
 import { TimerRuns } from './units/timer-runs.ts';
 import { unitPrograms } from './units/unit-programs.ts';
+import { UnitRecords } from './units/unit-records.ts';
 import { productVersion } from './version.ts';
 import { createNodeWatchdog, type NodeWatchdog } from './watchdog/node-watchdog.ts';
 import { witnessContext } from './witness-context.ts';
@@ -118,6 +119,7 @@ export class NodeComponents {
   readonly setupRelay: SetupRelay;
   /** It is undefined on a machine without systemd. */
   readonly units: ManagedUnits | undefined;
+  readonly unitRecords: UnitRecords;
   readonly readiness: Readiness;
   readonly answers: DurableAnswers;
   readonly syncFiles: () => Promise<void>;
@@ -170,7 +172,10 @@ export class NodeComponents {
     this.setupRelay = createSetupRelay(parts, channel);
     if (hasSystemd(parts.directories.runDir))
       this.units = new ManagedUnits({ ...parts, activity, channel, programs: unitPrograms(parts.host) });
+    const disk = createDurableFiles(parts.directories.stateDir);
+    this.unitRecords = new UnitRecords({ node: () => parts.engine.node, channel, disk, activity });
     this.readiness = nodeReadiness(parts, {
+      observe: (observations) => this.unitRecords.observe(observations),
       activity,
       channel,
       resources: () => this.status().cluster?.resources ?? [],
@@ -268,6 +273,7 @@ export class NodeComponents {
           parts.history.afterStep();
           if (!activity.afterStep(parts.engine)) return;
           writePairFacts?.(parts.engine.node);
+          this.unitRecords.afterStep();
           this.units?.afterStep();
           this.timerRuns.afterStep();
           parts.crm?.afterStep();

@@ -73,6 +73,7 @@ export function openControlSockets(
     setupRelay: components.setupRelay,
     readiness: components.readiness,
     unitGuard: components.units?.guard,
+    unitRecords: components.unitRecords,
     healthFailover: components.hostWatch.setting,
     watchdogTest: components.watchdog.test,
     requests: components.requests,

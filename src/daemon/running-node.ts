@@ -72,7 +72,7 @@ export class RunningNode {
     // its real-time priority: the kernel throttles a real-time thread that runs for most of a second, which is longer
     // than a short deadtime. A daemon that must adopt resources in time finishes the warm-up afterwards.
     const warmUp = startWarmUp(this.#parts.configuration, this.#parts.log);
-    const connected = await connecting;
+    const [connected] = await Promise.all([connecting, components.unitRecords.load()]);
     if (!connected.ok) return this.#abortStart(connected, connecting);
     this.#handleSignals();
     // `adopted`: the agent host is that of an earlier daemon, so resources may be running.
@@ -92,6 +92,7 @@ export class RunningNode {
     components.driver.boot(connected.value, persisted, reachability);
     if (isLonger) components.change.advertise(this.#parts.configuration.timing.deadtimeMs);
     this.#booted = true;
+    components.unitRecords.begin();
     components.checks.update();
     components.requests.begin();
     components.timerRuns.begin();
@@ -169,6 +170,7 @@ export class RunningNode {
     this.#stopDrbdReports();
     components.units?.close();
     components.readiness.close();
+    components.unitRecords.close();
     components.notifier.stop();
     await Promise.all([components.supervision.end(), components.alerts.finish(), components.watchdog.test.close()]);
     // The agent host runs this hook to its end even after it has been dismissed.

@@ -345,6 +345,7 @@ const startRefusals: MessageTable = {
   'start-refused-no-instance': { what: 'Not promoted: its instance does not run on this node, or is unmanaged.' },
   'start-refused-backing-off': { what: 'Not started: the delay after its last failed start has not passed.' },
   'start-refused-may-run-at-peer': { what: 'Not started: its group may also run on the peer.' },
+  'start-refused-withheld': { what: 'Not started: its data here may be older, or the peer may still run it.' },
   'start-refused-lease-terms': { what: 'Not started: the peer may still assume that this node runs only addresses.' },
   'start-refused-cut-off': {
     what: 'Not started: this node has lost its network carrier, which may be why it does not hear the peer.',

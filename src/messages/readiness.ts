@@ -17,6 +17,34 @@ export const readinessMessages = {
     what: '[{resource} on ]{nodes}: {text}.',
     advice: 'Choose once, on the host that runs the service.',
   },
+  'unit-data-lost': {
+    what: '{resource} is stopped, because the host with its current data in {folder}[, {holder},] is not there.',
+    meaning: 'It starts by itself when that host returns.',
+    advice:
+      'If that host is lost, run "pairbeat allow old-data {resource}" on {self}. It then starts on the copy of {self}, and clients lose all that it has stored on the other host.',
+  },
+  'unit-data-parted': {
+    what: '{resource} is stopped, because its group runs on {other}, and its current data is in {folder} on {holder}.',
+    advice: 'The group returns by itself, unless it was moved by force. In that case, run "pairbeat move {holder}".',
+  },
+  'unit-awaits-protection': {
+    what: '{resource} is stopped, because {peer} may still run it, and the pair has no fence device or witness.',
+    advice: 'Make sure that {peer} is off, and then run "pairbeat confirm-off {peer}".',
+  },
+  'allow-unknown-unit': {
+    what: 'The cluster manages no unit {name} that runs on one node.',
+    advice: 'Name a unit or resource that "pairbeat status" lists.',
+  },
+  'allow-unit-runs': {
+    what: '{node} is online with the current data, and runs {unit}.',
+    meaning: 'Nothing was changed.',
+    advice: 'To use the copy of this host instead, first run "pairbeat standby {node} --force".',
+  },
+  'service-data-elsewhere': {
+    what: '{unit} runs on {node} and has its data there, but it would be started on {active}.',
+    advice:
+      'Run "pairbeat move {node}" first, or give it its own address with --address. If that data is worthless, stop the unit on {node}.',
+  },
   'readiness-difference': {
     what: 'The hosts differ for {resource}: {text}.',
     meaning: 'After a failover, clients may get another result.',
@@ -27,6 +55,10 @@ export const readinessMessages = {
   'move-target-not-ready': {
     what: '{node} is not ready for {resource}: {text}.',
     advice: 'Repeat the command when {node} is ready, or now with --force.',
+  },
+  'move-leaves-data': {
+    what: '{node} cannot run {resource}: {text}.',
+    advice: 'To go on anyway, give --force to "pairbeat" or "crm". {resource} is then stopped until its group returns.',
   },
   'readiness-unfinished': {
     what: 'The readiness checks have not finished on both nodes.',

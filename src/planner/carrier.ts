@@ -7,7 +7,9 @@
  * description of both nodes, from which a plan is made. Its `noCarrier` marks an address on a node as `avoided` (banned
  * there) or `lost` (unreachable, but allowed to stay).
  */
+
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
+import { isWithheldAnywhere } from '../core/scheduler/cluster-state/withheld.ts';
 import { outcomeOf } from '../core/scheduler/explain/outcome.ts';
 import type { Decision } from '../core/scheduler/model.ts';
 import { isPromotedNow } from '../core/scheduler/resource-queries.ts';
@@ -19,6 +21,8 @@ interface Ban {
   readonly runsThere: boolean;
   /** The host is fenced unless it hands over all its resources. */
   readonly mustLeave?: boolean;
+  /** Clients get nothing from that node, so a unit that cannot leave its data is no reason to stay. */
+  readonly isUnusable?: boolean;
 }
 
 /** The limit on how often a list of bans is halved. Each split costs two runs of the scheduler. */
@@ -47,7 +51,12 @@ export function harmlessBans<Kind extends Ban>(
   const bans = proposed.toSorted((left, right) => Number(left.runsThere) - Number(right.runsThere));
   if (bans.length === 0) return bans;
   const withoutBans = decideWith([]);
-  const isHarmless = (tried: readonly Kind[]): boolean => runsAsMuch(decideWith(tried), withoutBans);
+  const isHarmless = (tried: readonly Kind[]): boolean =>
+    runsAsMuch(
+      decideWith(tried),
+      withoutBans,
+      tried.every(({ isUnusable }) => isUnusable),
+    );
   let splitsLeft = splitsMax;
   // Halving keeps the number of scheduler runs small when hundreds of addresses share one cable.
   const add = (kept: readonly Kind[], untried: readonly Kind[]): readonly Kind[] => {
@@ -78,9 +87,13 @@ function withoutNeedlessMoves<Kind extends Ban>(
   return savesMoves && runsAsMuch(withNeeded, withAll) ? needed : bans;
 }
 
-function runsAsMuch(decision: Decision, other: Decision): boolean {
+function runsAsMuch(decision: Decision, other: Decision, mayLeaveData = false): boolean {
   const counts = runningCounts(decision);
-  return [...runningCounts(other)].every(([key, count]) => (counts.get(key) ?? 0) >= count);
+  const { primitives, nodes } = decision.cluster;
+  const staying = mayLeaveData
+    ? primitives.filter((one) => isWithheldAnywhere(one, nodes)).map(({ name }) => name)
+    : [];
+  return [...runningCounts(other)].every(([key, count]) => (counts.get(key) ?? 0) >= count || staying.includes(key));
 }
 
 function stoppedKeys(decision: Decision): ReadonlySet<string> {
@@ -103,7 +116,12 @@ function movedKeys(decision: Decision): readonly string[] {
 function bansOf({ name, noCarrier = {}, resources }: CrmNode): Ban[] {
   return Object.keys(noCarrier)
     .filter((address) => noCarrier[address] === 'avoided')
-    .map((address) => ({ node: name, resource: address, runsThere: (resources[address] ?? 'stopped') !== 'stopped' }));
+    .map((address) => ({
+      node: name,
+      resource: address,
+      runsThere: (resources[address] ?? 'stopped') !== 'stopped',
+      isUnusable: true,
+    }));
 }
 
 /** Returns the question in which exactly these bans are `avoided`, and all other addresses without a carrier `lost`. */

@@ -22,6 +22,7 @@ interface Trouble {
   readonly runsThere: boolean;
   readonly shouldAvoid: boolean;
   readonly mustLeave?: boolean;
+  readonly isUnusable?: boolean;
   readonly cause: string;
 }
 
@@ -89,6 +90,7 @@ function troublesOf(
           runsThere: runs,
           shouldAvoid: true,
           mustLeave: placementAttributes.leave in node.attributes,
+          isUnusable: placementAttributes.leave in node.attributes,
           cause: `on ${node.name}, ${sickness}`,
         },
       ];

@@ -48,6 +48,10 @@ export interface ClusterResource {
   readonly managed: boolean;
   /** Set in crm mode if it should run and counts as running, but is not managed and no monitor checks that. */
   readonly unchecked?: true;
+  /** The only node with its current data, and the folder. `node` is absent if that host has been replaced. */
+  readonly data?: { readonly node?: string; readonly folder: string };
+  /** Without protection, it is taken over only after `pairbeat confirm-off`. */
+  readonly awaitsProtection?: true;
   /** The nodes on which it serves clients now. For a promotable clone, these are the nodes on which it is promoted. */
   readonly servingOn: readonly string[];
   /** Its state on each node, by node name. */

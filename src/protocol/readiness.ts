@@ -9,6 +9,9 @@ export const readinessCapability = 'readiness';
 /** The entry in `pbcaps` of a node that reads encrypted readiness reports, and the field that holds one. */
 export const sealedCapability = 'sealed';
 
+/** The entry in `pbcaps` of a node that starts no unit on old data. */
+export const unitRecordsCapability = 'unitrecords';
+
 /** The time for which a command waits for the checks of both nodes. */
 export const readinessWaitMs = 60_000;
 
@@ -35,6 +38,7 @@ export interface ReadinessFinding extends Finding {
 /** The codes that other parts test for. */
 export const findingCodes = {
   disk: 'disk',
+  data: 'data',
   compose: 'compose',
   failingCheck: 'check',
   rehearsal: 'rehearsal',
@@ -88,6 +92,8 @@ export interface CheckedResource {
   readonly addresses: readonly string[];
   readonly isActive: boolean;
   readonly isActiveAtPeer: boolean;
+  /** It is not yet known to be a server without data. */
+  readonly awaitsProtection?: true;
   /** For a resource that mounts a file system, the IDs of those that can run on the other host. */
   readonly untied?: readonly string[];
 }
@@ -103,6 +109,15 @@ export const unloggedRemedy =
 /** The name with which `pairbeat readiness accept --always` accepts that Pairbeat is not enabled at boot. */
 export const bootItem = 'heartbeat.service';
 
+/** What decides whether a unit may start on the other host. */
+export interface UnitObservation {
+  readonly resource: string;
+  /** A folder whose data would stay behind. */
+  readonly folder?: string | undefined;
+  readonly hasCopiedData: boolean;
+  readonly isServer: boolean;
+}
+
 export interface CheckResult {
   readonly checked: readonly Checked[];
   readonly findings: readonly ReadinessFinding[];
@@ -116,6 +131,7 @@ export interface CheckResult {
   /** The daemon then has the agent host rehearse the takeover. */
   readonly asksForRehearsal?: boolean;
   readonly rehearsal?: RehearsalStatus;
+  readonly units?: readonly UnitObservation[];
 }
 
 /** `present` lasts until either host changes the item again, and `none` withdraws. No names mean every item. */

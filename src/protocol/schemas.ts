@@ -239,6 +239,15 @@ export const argumentSchemas = {
     required: ['requests'],
     additionalProperties: false,
   },
+  chooseForUnit: {
+    type: 'object',
+    properties: {
+      unit: { type: 'string', maxLength: 300 },
+      choice: { enum: ['new', 'old-data', 'running-twice', 'never-twice'] },
+    },
+    required: ['unit', 'choice'],
+    additionalProperties: false,
+  },
   healthFailover: {
     type: 'object',
     properties: { isOn: { type: 'boolean' } },
@@ -314,6 +323,7 @@ export interface VerbArguments {
   readonly checkReadiness: FromSchema<Schemas['checkReadiness']>;
   readonly acceptDifferences: FromSchema<Schemas['acceptDifferences']>;
   readonly guardUnits: FromSchema<Schemas['guardUnits']>;
+  readonly chooseForUnit: FromSchema<Schemas['chooseForUnit']>;
   readonly healthFailover: FromSchema<Schemas['healthFailover']>;
   readonly watchdogTest: FromSchema<Schemas['watchdogTest']>;
   readonly acknowledgeSplit: FromSchema<Schemas['acknowledgeSplit']>;
@@ -362,6 +372,8 @@ export interface VerbResults {
   readonly checkReadiness: ReadinessAnswer;
   readonly acceptDifferences: ReadinessAnswer;
   readonly guardUnits: UnitGuardAnswer;
+  /** `left` is the data of another host that the unit had used until now. */
+  readonly chooseForUnit: { readonly unit: string; readonly left?: { readonly node: string; readonly folder: string } };
   readonly healthFailover: HealthFailoverAnswer;
   readonly watchdogTest: WatchdogTestPlan;
   readonly acknowledgeSplit: CommandReport;

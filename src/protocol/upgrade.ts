@@ -5,7 +5,6 @@ export const featureNames = {
   health: 'health failover',
   requests: 'request monitoring',
   rehearsal: 'the automatic rehearsal',
-  data: 'the warning about data that would stay behind',
 } as const;
 
 export type Feature = keyof typeof featureNames;
@@ -15,7 +14,7 @@ export interface UpgradeStatus {
   readonly builds: Readonly<Record<string, string>>;
   /** The nodes whose agent host or PostgreSQL agent has outlived an upgrade. */
   readonly outdated: readonly string[];
-  /** The features that are off, although no command has turned them off. `data` is listed only while there is such data. */
+  /** The features that are off, although no command has turned them off. */
   readonly lacks: readonly Feature[];
   readonly note?: string;
 }

@@ -75,6 +75,7 @@ export const verbs = {
   checkReadiness: { rights: 'operate', summary: 'check on both nodes whether they could serve: {waitMs}' },
   acceptDifferences: { rights: 'admin', summary: 'accept differences between the hosts: {scope, names}' },
   guardUnits: { rights: 'admin', summary: 'turn the unit guard of the pair on or off: {isOn}' },
+  chooseForUnit: { rights: 'admin', summary: 'let a unit start on old data, or without protection: {unit, choice}' },
   healthFailover: { rights: 'admin', summary: 'turn the health failover of the pair on or off: {isOn}' },
   askAsClient: { rights: 'operate', summary: 'list, propose or send requests to the services: {node?, job}' },
   setRequests: { rights: 'admin', summary: 'store the requests that monitor the units: {requests, awaited?}' },

@@ -53,7 +53,7 @@ export async function serveChecks(socketPath: string): Promise<void> {
 function serve(daemon: Socket): void {
   const send = (message: FromResident): void => void daemon.write(`${JSON.stringify(message)}\n`);
   const events = new FileEvents(() => send({ type: 'changed' }));
-  const observer = new ClosedFiles();
+  const observer = new ClosedFiles(() => send({ type: 'changed' }));
   const leave = (): never => process.exit(0);
   daemon.on('close', leave);
   // Nothing is watched before the first run.

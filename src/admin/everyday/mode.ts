@@ -32,8 +32,8 @@ export interface CommandContext {
   readonly tool: string;
   readonly timeoutMs: number;
   readonly interrupted: AbortSignal;
-  /** How a command that moves resources treats the readiness of their target. */
-  readonly readiness?: 'checked' | 'ignored' | undefined;
+  /** How a command that moves resources treats the readiness of their target. `leavesData` also checks it. */
+  readonly readiness?: 'checked' | 'leavesData' | 'ignored' | undefined;
   /** Receives a sentence that belongs to the result. */
   note(text: string): void;
 }

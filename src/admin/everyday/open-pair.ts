@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../../client/connection.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { StatusReport } from '../../protocol/status.ts';
-import { assumingReady, checkBeforeMove, dataLeftBehind } from '../readiness.ts';
+import { assumingReady, checkBeforeMove, leavingData } from '../readiness.ts';
 import { haresourcesMode } from './haresources-mode.ts';
 import type { CommandContext, Pair } from './mode.ts';
 
@@ -15,7 +15,7 @@ export async function withPair<Value>(
   context: CommandContext,
   operate: (pair: Pair) => Promise<Result<Value>>,
 ): Promise<Result<Value>> {
-  if (context.readiness === 'checked') await checkBeforeMove(context.runDir);
+  if (context.readiness === 'checked' || context.readiness === 'leavesData') await checkBeforeMove(context.runDir);
   const deadlineMs = Date.now() + Math.min(settleMsMax, context.timeoutMs);
   for (;;) {
     const status = await ask(context.runDir, 'status', {});
@@ -23,7 +23,6 @@ export async function withPair<Value>(
     const pair = await openPair(context, status.value);
     if (!pair.ok) return pair;
     const result = await operate(pair.value);
-    if (result.ok) for (const warning of await dataLeftBehind(context.runDir, status.value)) context.note(warning);
     const isRefused = !result.ok && ['move-refused', 'standby-refused'].includes(result.problem.code);
     const isSettling = pair.value.mode.isSettling || isReplicaReturning(pair.value);
     if (!isRefused || !isSettling || Date.now() >= deadlineMs) return result;
@@ -41,7 +40,8 @@ const isReplicaReturning = ({ before }: Pair): boolean =>
 async function openPair(context: CommandContext, status: StatusReport): Promise<Result<Pair>> {
   const { node: self, cluster: before, resourceManager } = status;
   if (before === undefined) return failure('command-not-applied', { node: self });
-  const pair = { ...context, self, before: context.readiness === 'ignored' ? assumingReady(before) : before };
+  const view = context.readiness === 'leavesData' ? leavingData(before) : before;
+  const pair = { ...context, self, before: context.readiness === 'ignored' ? assumingReady(before) : view };
   // Only crm mode needs the scheduler, which takes long to load.
   const mode =
     resourceManager === 'crm'

@@ -1,4 +1,4 @@
-/** Finds the primaries without a current replica that a change of the CIB would move, also through a colocation. */
+/** Finds the primaries without a current replica, and the units with local data, that a change of the CIB would move, also through a colocation. */
 import type { Problem } from '../../core/base/result.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import type { ClusterResource } from '../../protocol/cluster-model.ts';
@@ -10,7 +10,10 @@ export function unsafeMovesBy(resources: readonly ClusterResource[], before: Cib
   const [now, then] = [previewCluster(before), previewCluster(after)];
   if (!now.ok || !then.ok) return [];
   const actions = actionsCausedBy(now.value, then.value);
+  const { assignments } = then.value.simulation.decision.placement;
+  const parted = [...assignments].flatMap(([{ id }, { why }]) => (why?.rule === 'old-data' ? id : []));
   const isMoved = ({ key, promotable }: ClusterResource): boolean =>
+    parted.includes(key) ||
     actions.some(
       ({ action, resource }) => action === (promotable ? 'promote' : 'move') && resource === key.replace(/:\d+$/, ''),
     );

@@ -3,8 +3,10 @@
  * return as soon as the daemon has accepted the request. With `--wait` they return when the move is complete. In crm
  * mode they put the whole node in standby, or end that.
  */
+
 import { unsafeMoves } from '../../admin/replication.ts';
 import { ask } from '../../client/connection.ts';
+import type { Problem } from '../../core/base/result.ts';
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { describe } from '../../messages/catalogue.ts';
 import { exitCodeOf } from '../../protocol/exit-codes.ts';
@@ -36,7 +38,13 @@ export async function runHandover(
   const scope = scopeOf(command, word);
   if (scope === undefined) return usage(command, terminal, `"${word}" is not one of all, foreign, local, failback`);
 
-  await warnOfUnsafeMoves(command, scope, directories.runDir, terminal);
+  const unsafe = await unsafeMovesOf(command, scope, directories.runDir);
+  const parting = unsafe.find(({ code }) => code === 'move-leaves-data');
+  if (parting !== undefined) {
+    printProblem(terminal, command, parting);
+    return 1;
+  }
+  for (const move of unsafe) terminal.error(`${command}: warning: ${describe(move).what}\n`);
   const wait = options.value.has('wait');
   const began = performance.now();
   const verb = command === 'hb_standby' ? 'standby' : 'takeover';
@@ -62,14 +70,9 @@ export async function runHandover(
   return 0;
 }
 
-async function warnOfUnsafeMoves(
-  command: HandoverCommand,
-  scope: StandbyScope,
-  runDir: string,
-  terminal: Terminal,
-): Promise<void> {
+async function unsafeMovesOf(command: HandoverCommand, scope: StandbyScope, runDir: string): Promise<Problem[]> {
   const status = await ask(runDir, 'status', { immediately: true });
-  if (!status.ok) return;
+  if (!status.ok) return [];
   const { node, groups, cluster, resourceManager } = status.value;
   const gives = command === 'hb_standby';
   const isInScope = (key: string): boolean =>
@@ -77,7 +80,7 @@ async function warnOfUnsafeMoves(
   const moving = (cluster?.resources ?? []).filter(
     ({ key, servingOn }) => servingOn.includes(node) === gives && (resourceManager === 'crm' ? gives : isInScope(key)),
   );
-  for (const move of unsafeMoves(moving)) terminal.error(`${command}: warning: ${describe(move).what}\n`);
+  return unsafeMoves(moving);
 }
 
 /**

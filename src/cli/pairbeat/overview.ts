@@ -47,6 +47,7 @@ const tasks = {
     { name: 'add-address', summary: 'add an address to a running group' },
     { name: 'remove-address', summary: 'remove an address from a running group' },
     { name: 'guard-units', summary: 'let only the cluster start its systemd units' },
+    { name: 'allow', summary: 'let a unit start on older data, or without protection' },
     { name: 'health-failover', summary: 'let a sick host give way to a healthy one' },
     { name: 'request', summary: 'monitor a unit with a request, as a client would' },
     { name: 'rotate-key', summary: 'replace the key of a running pair' },

@@ -59,6 +59,7 @@ const loaders: Readonly<Record<SubcommandName, () => Promise<Register>>> = {
   readiness: async () => (await import('./status/readiness.ts')).addReadiness,
   rehearse: async () => (await import('./tasks/rehearse.ts')).addRehearse,
   'guard-units': async () => (await import('./configuration/guard-units.ts')).addGuardUnits,
+  allow: async () => (await import('./configuration/allow.ts')).addAllow,
   'health-failover': async () => (await import('./configuration/health-failover.ts')).addHealthFailover,
   request: async () => (await import('./configuration/request.ts')).addRequest,
   'watchdog-test': async () => (await import('./operate/watchdog-test.ts')).addWatchdogTest,
@@ -102,7 +103,7 @@ export async function runPairbeat(
   }
   const adders = new Set(await Promise.all(neededFor(argv).map((name) => loaders[name]())));
   return runProgram(argv, terminal, (program, finish) => {
-    const session: Session = { terminal, services, finish };
+    const session: Session = { terminal, services, finish, run: (words) => runPairbeat(words, terminal, services) };
     addOverview(program, services.version);
     for (const add of adders) add(program, session, argv);
     // The names alone let commander suggest one for a mistyped word.

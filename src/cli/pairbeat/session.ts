@@ -156,10 +156,12 @@ export interface Session {
   readonly services: PairbeatServices;
   /** Sets the exit code of the command. */
   finish(code: number): void;
+  /** Runs another command of `pairbeat`, and returns its exit code. */
+  run(words: readonly string[]): Promise<number>;
 }
 
 /** The session of a subcommand that needs no services. */
-export type QuerySession = Omit<Session, 'services'>;
+export type QuerySession = Omit<Session, 'services' | 'run'>;
 
 export interface CommonOptions {
   readonly json?: boolean;

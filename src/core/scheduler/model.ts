@@ -346,6 +346,8 @@ export interface Assignment {
    * Why the primitive has no node, is not promoted, or must not be touched. Undefined if there is no such limitation.
    */
   readonly why?: Reason;
+  /** The primitive has no node, but the rest of its group runs. */
+  readonly isSkipped?: true;
 }
 
 export interface Placement {

@@ -4,11 +4,13 @@
  * status section; the planner, the daemon's helper process, calls it for a running cluster. `simulate` also applies the
  * transition and builds a report, for `crm_simulate`, `pairbeat simulate` and the previews of the crm shell.
  */
+
 import type { Cib } from '../cib/model.ts';
 import { readClusterState } from './cluster-state/read-cluster-state.ts';
 import { withReasons } from './explain/due-to.ts';
 import type { ClusterState, Decision, Environment } from './model.ts';
 import { assignResources } from './placement/assign.ts';
+import { withoutWithheld } from './placement/base-scores.ts';
 import { actionEntries } from './report/action-entries.ts';
 import type { SimulationReport } from './report/report.ts';
 import { nodeStates, resourceTable } from './report/state-tables.ts';
@@ -28,7 +30,7 @@ export interface Simulation {
 /** A pure function: the same CIB and the same time always give the same decision. */
 export function decide(cib: Cib, environment: Environment): Decision {
   const cluster = readClusterState(cib, environment);
-  return buildTransition(cluster, assignResources(cluster));
+  return buildTransition(cluster, withoutWithheld(cluster, assignResources(cluster)));
 }
 
 /** @param failures - operations that are to fail during the simulated transition. */

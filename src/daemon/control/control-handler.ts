@@ -35,6 +35,7 @@ import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
 import type { Requests } from '../requests/requests.ts';
 import type { GuardUpdates } from '../units/guard-updates.ts';
+import type { UnitRecords } from '../units/unit-records.ts';
 import type { ResetTest } from '../watchdog/reset-test.ts';
 import type { Administration } from './cluster-administration.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
@@ -57,6 +58,7 @@ export interface ControlHandlerOptions {
   readonly readiness?: Pick<Readiness, 'check' | 'accept'>;
   readonly unitGuard?: Pick<GuardUpdates, 'change'> | undefined;
   readonly noteWork?: (note: VerbArguments['plannedWork']) => Promise<void>;
+  readonly unitRecords?: Pick<UnitRecords, 'choose'>;
   readonly healthFailover?: Pick<FailoverSetting, 'change'>;
   readonly setupRelay?: Pick<SetupRelay, 'run'>;
   readonly requests?: Pick<Requests, 'ask' | 'cleanup' | 'setting'>;
@@ -196,6 +198,8 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         return options.readiness?.accept(args) ?? Promise.resolve(failure('readiness-unfinished'));
       case 'guardUnits':
         return options.unitGuard?.change(args.isOn) ?? Promise.resolve(failure('unit-guard-no-systemd'));
+      case 'chooseForUnit':
+        return options.unitRecords?.choose(args) ?? Promise.resolve(failure('daemon-starting'));
       case 'healthFailover':
         return options.healthFailover?.change(args.isOn) ?? Promise.resolve(failure('daemon-starting'));
       case 'plannedWork':

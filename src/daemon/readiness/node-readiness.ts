@@ -8,7 +8,12 @@ import type { NodeState } from '../../core/node/state.ts';
 import { packText } from '../../io/system/packing.ts';
 import type { ClusterResource } from '../../protocol/cluster-model.ts';
 import type { StepRequest } from '../../protocol/procedures.ts';
-import { type CheckOutcomes, type CheckRequest, comparedFolder } from '../../protocol/readiness.ts';
+import {
+  type CheckOutcomes,
+  type CheckRequest,
+  comparedFolder,
+  type UnitObservation,
+} from '../../protocol/readiness.ts';
 import type { Activity } from '../activity.ts';
 import type { NodeParts } from '../node-parts.ts';
 import type { PeerChannel } from '../peer/channel.ts';
@@ -20,6 +25,7 @@ export interface ReadinessLinks {
   readonly activity: Activity;
   readonly channel: PeerChannel;
   readonly resources: () => readonly ClusterResource[];
+  readonly observe: (observations: readonly UnitObservation[]) => void;
   readonly performStep: (request: StepRequest) => Promise<unknown>;
 }
 
@@ -29,7 +35,7 @@ const rehearsalPauseMs = { min: 60_000, max: 3_600_000 };
 
 export function nodeReadiness(
   parts: NodeParts,
-  { activity, channel, resources, performStep }: ReadinessLinks,
+  { activity, channel, resources, observe, performStep }: ReadinessLinks,
 ): Readiness {
   const { engine, clock, directories, host } = parts;
   const { self, peer } = engine.node.options;
@@ -68,7 +74,10 @@ export function nodeReadiness(
       localAddresses: localAddresses(),
       hasDiskAlarm,
     };
+    const placement = placementOf(engine.node);
     const outcomes = await program.run(request);
+    if (placement === placementOf(engine.node))
+      observe(Object.values(outcomes).flatMap((one) => ('error' in one ? [] : (one.units ?? []))));
     if (copies < copiesMax && Object.values(outcomes).some((one) => 'asksForCopy' in one && one.asksForCopy))
       copyFiles();
     if (!isRehearsing && Object.values(outcomes).some((one) => 'asksForRehearsal' in one && one.asksForRehearsal))

@@ -24,6 +24,7 @@ import { findingReasons, verdictFindings, withUnready } from './model-readiness.
 import { type Mask, missingPrimaries, withReplication, withReplicationObstacle } from './model-replication.ts';
 import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
 import { followsFromSickness, sickHostProblem, sickHosts, sicknessBlockers, sicknessOn } from './model-sickness.ts';
+import { withDataBlockers, withheldOutages, withRecord } from './model-withheld.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
 import type { Troubles } from './trouble-watch.ts';
@@ -47,12 +48,18 @@ const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-ca
 export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'cluster' | 'condition' | 'protection'>> {
   const { engine, groups, alarms, outline, outlook, troubles } = inputs;
   const { node } = engine;
-  const replicated = withReplication(node, modelResources(node, groups, outline), inputs.mask);
+  const configured = modelResources(node, groups, outline).map((resource) => withRecord(node, resource));
+  const replicated = withReplication(node, configured, inputs.mask);
   const reported = withFindings(node, replicated, inputs.mask);
-  const findings = verdictFindings(reported, inputs.readiness ?? []).filter(
+  const checked = verdictFindings(reported, inputs.readiness ?? []).filter(
     (finding) => finding.level === 'outage' || sicknessOn(node, finding.node) === undefined,
   );
-  const listed = withUnready(reported, [...sicknessBlockers(node), ...findings]);
+  const withData = withDataBlockers(checked, reported);
+  const findings = withData.filter((finding) => checked.includes(finding));
+  const listed = withUnready(reported, [...sicknessBlockers(node), ...withData]);
+  const withheld = withheldOutages(node, listed);
+  const isWithheld = ({ code, fields }: Problem): boolean =>
+    code === 'condition-nowhere' && [...withheld.keys()].some(({ key }) => key === fields['group']);
   const { self, peer } = node.options;
   const takeoverObstacles = new Map(
     [self, peer].map((name) => [name, sickHostProblem(node, name) ?? takeoverObstacle(node, name)]),
@@ -73,9 +80,10 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
   const unpromoted = missingPrimaries(listed, outlook).map((problem) => reasonOf('down', problem));
   const found = [
     ...unpromoted,
-    ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) =>
-      withCause(reasonOf(state, problem), unpromoted, node),
-    ),
+    ...[...withheld.values()].map((problem) => reasonOf('down', problem)),
+    ...presentTroubles({ ...inputs, resources: listed })
+      .filter(({ problem }) => !isWithheld(problem))
+      .map(({ state, problem }) => withCause(reasonOf(state, problem), unpromoted, node)),
     ...startingUnits(node, listed).map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),

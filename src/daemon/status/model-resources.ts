@@ -3,6 +3,7 @@
  * daemon itself tracks only groups: a haresources line, or in crm mode one resource or one promoted role. So a line is
  * split into its resources here, and a role is merged into its clone instance.
  */
+
 import { isIP } from 'node:net';
 import { infinity, parseBoolean } from '../../core/cib/values.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
@@ -11,6 +12,7 @@ import { situationNow } from '../../core/node/crm/question.ts';
 import type { CrmNode } from '../../core/node/crm-plan.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { resourceId } from '../../core/node/groups/resource-lists.ts';
+import { withWithheld } from '../../core/node/groups/withheld.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import { isInStandby, isPeerInStandby } from '../../core/node/standby-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -77,7 +79,7 @@ export function modelResources(
   const nodes = situationNow(node)?.nodes;
   if (nodes === undefined)
     return node.groups.flatMap((line) =>
-      ((line.partial && line.wanted) ?? line.configuration).resources.map((resource) =>
+      ((line.partial && line.wanted?.resources) ?? withWithheld(node, line)).map((resource) =>
         lineResource(node, resource, reports.get(line.key)!, runsWithoutOn(node, line, resource)),
       ),
     );

@@ -33,7 +33,7 @@ const hasOutdatedManager = ({ groups }: NodeState, attributes: ReadonlyMap<strin
 
 export function upgradeReport(
   node: NodeState,
-  { unitGuard, rehearsal, readiness = [] }: Pick<StatusInputs, 'unitGuard' | 'rehearsal' | 'readiness'>,
+  { unitGuard, rehearsal }: Pick<StatusInputs, 'unitGuard' | 'rehearsal'>,
 ): Pick<StatusReport, 'upgrade'> {
   const { attributes, options, peer } = node;
   if (!attributes.hidden.has(buildAttribute)) return {};
@@ -52,7 +52,6 @@ export function upgradeReport(
     health: !isChosen(settingAttribute),
     requests: !isChosen('#host-requests') && units.some((unit) => unit.endsWith('.service')),
     rehearsal: rehearsal?.isChosen === false && units.length > 0,
-    data: readiness.some(({ findings }) => findings.some(({ folder, level }) => folder && level === 'note')),
   };
   const lacks = (Object.keys(isLacking) as Feature[]).filter((feature) => isLacking[feature]);
   const outdated = nodes.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])).sort();

@@ -1,9 +1,11 @@
 /** Derives from the node's state which resources may be units, and which of them may start on this node. */
+
 import { traitsOf } from '../../core/agent-kit/traits.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { heldStoppingBefore } from '../../core/config/resources/stop-order.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
+import { withheldHere, withWithheld } from '../../core/node/groups/withheld.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -18,7 +20,7 @@ interface MarkedResource {
 /** This is read after each step of the core. */
 const markedByList = new WeakMap<readonly ResourceConfiguration[], readonly MarkedResource[]>();
 
-function markedIn({ configuration: { resources } }: GroupState): readonly MarkedResource[] {
+function markedIn(resources: readonly ResourceConfiguration[]): readonly MarkedResource[] {
   const marked =
     markedByList.get(resources) ??
     resources.flatMap((resource) => {
@@ -29,12 +31,14 @@ function markedIn({ configuration: { resources } }: GroupState): readonly Marked
   return marked;
 }
 
-export function unitResourcesOf({ groups, options }: NodeState): UnitResource[] {
+export function unitResourcesOf(node: NodeState): UnitResource[] {
+  const { groups, options } = node;
   const firstMarkers = new Map<string, string>();
-  for (const group of groups) for (const { marker } of markedIn(group).slice(0, 1)) firstMarkers.set(group.key, marker);
+  for (const group of groups)
+    for (const { marker } of markedIn(group.configuration.resources).slice(0, 1)) firstMarkers.set(group.key, marker);
   const keys = new Set(firstMarkers.keys());
   return groups.flatMap((group) =>
-    markedIn(group).map(({ marker, resource }, at, line) => {
+    markedIn(withWithheld(node, group)).map(({ marker, resource }, at, line) => {
       const dependents = heldStoppingBefore(group.key, keys, options.crm?.stopOrder);
       const before = [line[at + 1]?.marker, ...dependents.map((key) => firstMarkers.get(key))];
       return { marker, resource, isShared: group.isShared, before: before.filter((next) => next !== undefined) };
@@ -52,16 +56,18 @@ export type StartRule = 'refused' | 'changing' | 'allowed';
 export function startRulesOf(node: NodeState): Map<string, StartRule> {
   const rules = new Map<string, StartRule>();
   for (const group of node.groups)
-    for (const { marker } of markedIn(group)) {
-      const rule = ruleOf(node, group);
+    for (const { marker, resource } of markedIn(withWithheld(node, group))) {
+      const rule = ruleOf(node, group, withheldHere(node, group, resource) !== undefined);
       if (rule === 'allowed' || (rules.get(marker) ?? 'refused') === 'refused') rules.set(marker, rule);
     }
   return rules;
 }
 
-function ruleOf(node: NodeState, group: GroupState): StartRule {
+function ruleOf(node: NodeState, group: GroupState, isWithheld: boolean): StartRule {
   const isUnmanagedAtPeer = node.peer.presence === 'up' && peerStatementOf(node, group)?.unmanaged === true;
   const isLeftToAdministrator = isUnmanaged(node, group) || group.unmanaged !== undefined || isUnmanagedAtPeer;
-  if (isLeftToAdministrator || group.ownership === 'running') return 'allowed';
+  if (isLeftToAdministrator) return 'allowed';
+  if (isWithheld) return 'refused';
+  if (group.ownership === 'running') return 'allowed';
   return isHeld(group.ownership) ? 'changing' : 'refused';
 }

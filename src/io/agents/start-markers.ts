@@ -5,9 +5,8 @@
 import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
-import { addressTypes } from '../../core/config/resources/address-types.ts';
+import { unitOfResource } from '../../core/config/resources/units.ts';
 import { appendingFlags } from '../files/plain-file.ts';
-import { unitName } from './systemctl.ts';
 
 /** `systemctl status` quotes this path as the reason for a refused start. */
 export const markerDirectory = (runDir: string): string => join(runDir, 'started-on-this-node-by-pairbeat');
@@ -19,10 +18,8 @@ export const markerOfUnit = (unit: string): string => unit.replaceAll('\\', '+')
  * Returns the name of the marker if the resource may be a unit, or an init script that starts one. It reads no file,
  * because the daemon must not wait for the disk.
  */
-export function markerOf({ kind, type, args }: Omit<ResourceConfiguration, 'written'>): string | undefined {
-  if (kind === 'ocf' || addressTypes.includes(type)) return undefined;
-  const inHaresources = type === 'systemd' ? args[0] : type;
-  const unit = unitName(kind === 'call' ? /^(?:systemd|service|lsb):(.+)$/.exec(type)?.[1] : inHaresources);
+export function markerOf(resource: Omit<ResourceConfiguration, 'written'>): string | undefined {
+  const unit = unitOfResource(resource);
   return unit && markerOfUnit(unit);
 }
 

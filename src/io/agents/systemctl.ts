@@ -7,7 +7,6 @@
  * The file also has helpers for checks before a start. They complete a unit's name, and tell from its load state
  * whether systemd could start it.
  */
-import { isUnitName } from '../../core/config/parse/resource.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
 import { type ProcessResult, runAgentProcess } from '../process/agent-process.ts';
 import { summarizeOutput } from '../process/output-summary.ts';
@@ -101,13 +100,4 @@ export function refusedLoadState(output: string): string | undefined {
   return /^(not.found|bad.setting|error|masked)$/.test(state) ? state.replace('-', ' ') : undefined;
 }
 
-const unitSuffixPattern = /\.(?:service|socket|mount|target|timer|path|swap|automount|slice|scope|device)$/;
-
-/**
- * Returns the full unit name, with `.service` added if it has no suffix. Returns undefined if the argument is not a
- * valid unit name.
- */
-export function unitName(argument: string | undefined): string | undefined {
-  if (argument === undefined || !isUnitName(argument)) return undefined;
-  return unitSuffixPattern.test(argument) ? argument : `${argument}.service`;
-}
+export { unitName } from '../../core/config/resources/units.ts';

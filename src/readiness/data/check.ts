@@ -1,21 +1,30 @@
 /** Names the folders in which a unit has written data that would not follow it to the peer. */
+import { lstatSync, readdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isWithin } from '../../core/kept-files/entries.ts';
-import type { Acceptance, ReadinessFinding } from '../../protocol/readiness.ts';
+import { orElse } from '../../io/health/kernel-files.ts';
+import { listenersCommand, parseListeners, unitListeners } from '../../io/system/listening-ports.ts';
+import {
+  type Acceptance,
+  findingCodes,
+  type ReadinessFinding,
+  type UnitObservation,
+} from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
-import { containerMountsOf } from '../containers/check.ts';
+import { containerMountsOf, containersOfService } from '../containers/check.ts';
+import { outputOf } from '../ports/system.ts';
 import { propertyOf } from '../unit-properties.ts';
-import { choicesText, localDisks, namedFoldersMax, outermost } from './choices.ts';
+import { listOf } from '../units/unit-files.ts';
+import { choicesText, type LocalDisks, localDisks, namedFoldersMax, outermost } from './choices.ts';
 import type { ClosedFile, ClosedFiles } from './closed-files.ts';
 import { entryAt, type IsLocal, mountedData, withFolder } from './data-files.ts';
 import type { ObservedUnit } from './ended-writers.ts';
-import { hasData, presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
-import { type DataFolder, isDataJudged, judgeData, readDataFolders, writeDataFolders } from './record.ts';
+import { hasData, hasUnixListener, presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
+import { type DataFolder, readDataFolders, writeDataFolders } from './record.ts';
 
 const foldersMax = 64;
 /** A proxy writes an answer to a file, and then moves that into its cache. */
 const temporaryMs = 2000;
-const judged = 'judged';
 const needsCrm = ' The "add" commands need crm mode, to which "pairbeat import haresources" leads.';
 
 const nameOf = ({ properties, unit }: Service): string => propertyOf(properties, 'Id') || unit;
@@ -45,16 +54,21 @@ async function foldersOf(service: Service, closed: readonly ClosedFile[], isLoca
   return [...present, ...mounted, ...written].map((one) => ({ ...one, unit: nameOf(service) }));
 }
 
-/** A folder stays known while it exists, because a service may write only once a day. */
+/**
+ * A folder stays known while it exists, because a service may write only once a day. A disk that has failed or is not
+ * mounted must not free the unit to start on the peer, so only a running unit loses a folder that seems to be gone.
+ */
 async function update(
   { services, directories }: CheckContext,
   closed: readonly ClosedFile[],
-  isLocal: IsLocal,
+  stored: readonly DataFolder[],
+  { isLocal, isSettled }: LocalDisks,
 ): Promise<DataFolder[]> {
-  const stored = readDataFolders(directories.stateDir);
-  const holds = ({ file, folder, isTentative }: DataFolder): boolean =>
-    isTentative ? entryAt(file) !== undefined || hasData(folder, isLocal) : entryAt(folder) !== undefined;
-  const known = stored.filter((one) => isLocal(one.file) && holds(one));
+  const isGone = ({ unit, file, folder, isTentative }: DataFolder): boolean =>
+    services.some((service) => service.isActive && nameOf(service) === unit) &&
+    isLocal(file) &&
+    (isTentative ? !isStillData(file) && !hasData(folder, isLocal) : isMissing(folder));
+  const known = stored.filter((one) => !isSettled(one.file) && !isGone(one));
   const seen = (await Promise.all(services.map((service) => foldersOf(service, closed, isLocal)))).flat();
   const isNew = ({ folder, isTentative }: DataFolder): boolean =>
     isTentative === true && !known.some((one) => isWithin(one.folder, folder));
@@ -73,31 +87,71 @@ async function update(
   return folders;
 }
 
+/** A file that cannot be examined may still be there. */
+const isMissing = (path: string): boolean =>
+  orElse(false, () => lstatSync(path, { throwIfNoEntry: false }) === undefined);
+
+/** A folder that was empty counts only until it holds anything, such as a cache. */
+const isStillData = (file: string): boolean =>
+  entryAt(file)?.isDirectory() ? orElse(true, () => readdirSync(file).length === 0) : !isMissing(file);
+
+/** A worker, which listens nowhere, finds its work by itself. So it would also work on a host that is cut off. */
+async function isServer(service: Service): Promise<boolean> {
+  const { properties } = service;
+  if (hasUnixListener(processesOf(properties)) || properties.has('Listen')) return true;
+  if ((await containersOfService(service)).some(({ published }) => published.length > 0)) return true;
+  return unitListeners(parseListeners(await outputOf(...listenersCommand)), properties).length > 0;
+}
+
+/** Returns the units of a resource, and the other listed units that systemd starts with them. */
+function neededUnits(own: readonly Service[], services: readonly Service[]): Set<string> {
+  const names = new Set(own.map(nameOf));
+  for (const name of names)
+    for (const { properties } of services.filter((service) => nameOf(service) === name))
+      for (const needed of ['Requires', 'Requisite', 'BindsTo'].flatMap((key) => listOf(properties, key)))
+        names.add(needed);
+  return names;
+}
+
 /** Without the observer, the check misses the files that a unit closes at once. */
 export const dataCheck = (
   acceptance: Acceptance | undefined,
   observer?: Pick<ClosedFiles, 'observe' | 'take'>,
 ): Check => ({
-  name: 'data',
+  name: findingCodes.data,
   async run(context) {
-    const { services, directories, fromPeer } = context;
-    if (fromPeer === judged && !isDataJudged(directories.stateDir)) judgeData(directories.stateDir);
-    const isJudged = isDataJudged(directories.stateDir);
-    const forPeer = isJudged ? judged : '';
-    if (services.length === 0) return { checked: [], findings: [], forPeer };
-    const { mountPoints, isLocal } = localDisks(context, acceptance);
-    observer?.observe(services.map(observedUnit), mountPoints);
-    const folders = await update(context, observer?.take() ?? [], isLocal);
-    const hint = isJudged ? '' : ' After "pairbeat readiness --judge-data", this makes the status DEGRADED.';
-    const findings = folders.flatMap(({ unit, folder }): ReadinessFinding[] => {
+    const { services, directories } = context;
+    if (services.length === 0) return { checked: [], findings: [] };
+    const disks = localDisks(context, acceptance);
+    observer?.observe(services.map(observedUnit), disks.mountPoints);
+    const stored = readDataFolders(directories.stateDir);
+    const all = await update(context, observer?.take() ?? [], stored, disks);
+    const staying = all.filter(({ file }) => !disks.isCopied(file));
+    const findings = staying.flatMap(({ unit, folder }): ReadinessFinding[] => {
       const { id: resource, kind } = services.find((service) => nameOf(service) === unit) ?? {};
-      const text = choicesText(unit, folder) + (kind === 'call' ? '' : needsCrm) + hint;
-      return resource === undefined ? [] : [{ resource, level: isJudged ? 'warning' : 'note', text, folder }];
+      const text = choicesText(unit, folder) + (kind === 'call' ? '' : needsCrm);
+      return resource === undefined ? [] : [{ resource, level: 'warning', text, folder }];
+    });
+    const resources = [...new Set(services.map(({ id }) => id))];
+    const units = resources.map(async (resource): Promise<UnitObservation[]> => {
+      const own = services.filter(({ id }) => id === resource);
+      const names = neededUnits(own, services);
+      const isUsed = ({ unit }: DataFolder): boolean => names.has(unit);
+      if (!own[0]!.isActive && !stored.some(isUsed)) return [];
+      const asked = own.filter(({ isActive, awaitsProtection }) => isActive && awaitsProtection);
+      return [
+        {
+          resource,
+          folder: staying.find(isUsed)?.folder,
+          hasCopiedData: all.some((one) => isUsed(one) && !staying.includes(one)),
+          isServer: (await Promise.all(asked.map(isServer))).includes(true),
+        },
+      ];
     });
     return {
-      checked: [...new Set(services.map(({ id }) => id))].map((resource) => ({ resource, what: 'written data' })),
+      checked: resources.map((resource) => ({ resource, what: 'written data' })),
       findings: findings.slice(0, namedFoldersMax),
-      forPeer,
+      units: (await Promise.all(units)).flat(),
     };
   },
 });

@@ -23,27 +23,32 @@ export interface LocalDisks {
   /** A disk that a backup job mounts is not among them, because observing it would make its unmount fail. */
   readonly mountPoints: readonly string[];
   readonly isLocal: IsLocal;
+  readonly isCopied: (path: string) => boolean;
+  /** The path is replicated, shared or accepted. One whose disk has only failed is not. */
+  readonly isSettled: (path: string) => boolean;
 }
 
 export const staysMounted = (path: string, fstab: string): boolean =>
   /^\/((var|srv|home|opt)(\/|$)|$)/.test(path) || mountPointsIn(fstab).includes(path);
 
-/** Returns the file systems that stay with this host. Copied and accepted paths do not count as local. */
+/** Returns the file systems that stay with this host. Accepted paths do not count as local. */
 export function localDisks(host: SandboxHost, acceptance?: Acceptance): LocalDisks {
   const accepted = ignoredAfter(acceptance, readRecord(host.directories.stateDir).ignored);
   const { shown, hidden } = mountsFor(host);
   // A pooler runs as the user of a replicated database.
   const databases = (host.resources ?? []).flatMap(({ parameters }) => parameters['pgdata'] ?? []);
-  const elsewhere = [...hidden, ...databases, ...orElse([], () => pathsOf(readSets(host.directories)))];
+  const copied = orElse([], () => pathsOf(readSets(host.directories)));
+  const isSettled = (path: string): boolean =>
+    [...hidden, ...databases].some((top) => isWithin(top, path)) ||
+    host.isOnClusterMount(path) ||
+    accepted.some((name) => isNamedBy(name, path));
   const disks = shown.filter(({ type, isWritable }) => isWritable && !/^(tmpfs|ramfs)$/.test(type));
   const fstab = textOf('/etc/fstab');
   return {
     mountPoints: disks.map(({ path }) => path).filter((path) => staysMounted(path, fstab)),
-    isLocal: (path) =>
-      !elsewhere.some((top) => isWithin(top, path)) &&
-      disks.some((disk) => disk === mountOf(shown, path)) &&
-      !host.isOnClusterMount(path) &&
-      !accepted.some((name) => isNamedBy(name, path)),
+    isLocal: (path) => disks.some((disk) => disk === mountOf(shown, path)) && !isSettled(path),
+    isCopied: (path) => copied.some((top) => isWithin(top, path)),
+    isSettled,
   };
 }
 
@@ -58,9 +63,12 @@ export const outermost = <One extends { readonly folder: string }>(all: readonly
  * `sources` are the writable mounts of its containers, and the engine creates a folder for each that is missing.
  */
 export function plannedFolders(shown: string, host: SandboxHost, sources: readonly string[] = []): string[] {
-  const { isLocal } = localDisks(host);
+  const disks = localDisks(host);
+  const isLocal: IsLocal = (path) => disks.isLocal(path) && !disks.isCopied(path);
   const properties = parseProperties(shown);
-  const declared = stateFoldersOf(properties).flatMap((folder) => (isLocal(folder) ? { folder } : []));
+  const declared = stateFoldersOf(properties).flatMap((folder) =>
+    isLocal(folder) && entryAt(folder) === undefined ? { folder } : [],
+  );
   const mounted = sources
     .filter(isLocal)
     .flatMap((source) =>
@@ -92,5 +100,5 @@ export function choicesText(unit: string, folder: string): string {
     refusalOf(folder, []) === undefined && !isAnonymousVolume(folder)
       ? `, copy files that rarely change with "pairbeat add files ${path}",`
       : '';
-  return `${unit} keeps data in ${publicText(folder, 200)}, which stays behind in a failover. ${replicate}${copy} or accept the loss with "pairbeat readiness accept --always ${path}".`;
+  return `${unit} keeps data in ${publicText(folder, 200)}, which no failover takes along. ${replicate}${copy} or accept the loss with "pairbeat readiness accept --always ${path}".`;
 }

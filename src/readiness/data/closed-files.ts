@@ -3,7 +3,7 @@ import { closeSync, fstatSync, readlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { orElse, textAt } from '../../io/health/kernel-files.ts';
 import { Fanotify, type FileEvent, fileActions } from '../fanotify.ts';
-import { entryAt, isData } from './data-files.ts';
+import { entryAt, isData, withFolder } from './data-files.ts';
 import { EndedWriters, type ObservedUnit } from './ended-writers.ts';
 
 export interface ClosedFile {
@@ -36,6 +36,13 @@ export class ClosedFiles {
   #group: Fanotify | undefined;
   #timer: NodeJS.Timeout | undefined;
   #ticks = 0;
+  readonly #announced = new Set<string>();
+  readonly #onNewFolder: () => void;
+
+  /** A failover would lose the new data until the next run of the checks, so `onNewFolder` asks for one. */
+  constructor(onNewFolder: () => void = () => {}) {
+    this.#onNewFolder = onNewFolder;
+  }
 
   /** A file of these mounts stays open for some seconds, so none may be one that anybody unmounts. */
   observe(units: readonly ObservedUnit[], mountPoints: readonly string[]): void {
@@ -83,7 +90,7 @@ export class ClosedFiles {
     if (pid === 0 || !status.isFile() || status.nlink === 0 || this.#pending.size >= foldersMax) return false;
     const path = readlinkSync(`/proc/self/fd/${descriptor}`);
     // A mailbox gets its files from a folder named tmp, so the name is judged later.
-    if (!isData(`${dirname(dirname(path))}/file`)) return false;
+    if (!isData(`${dirname(dirname(path))}/file`) && !isData(path)) return false;
     const groups = /^0::(.*)/m.exec(textAt(`/proc/${pid}/cgroup`))?.[1]?.split(/\/| \(deleted\)/);
     const unit = this.#units.find(({ name }) => groups?.includes(name))?.name;
     const key = `${unit} ${dirname(path)}`;
@@ -101,7 +108,11 @@ export class ClosedFiles {
     const path = readlinkSync(`/proc/self/fd/${descriptor}`);
     // tar, rsync and the package managers give a file an earlier time.
     const isInstalled = unit === undefined && ctimeMs - mtimeMs > settleTicks * tickMs;
-    if (nlink > 0 && !isInstalled && isData(path) && this.#settled.size < foldersMax)
-      this.#settled.set(key, { path, unit, uid, inode: ino });
+    if (nlink === 0 || isInstalled || !isData(path) || this.#settled.size >= foldersMax) return;
+    this.#settled.set(key, { path, unit, uid, inode: ino });
+    const folder = `${unit} ${withFolder(path).folder}`;
+    if (unit === undefined || this.#announced.has(folder) || this.#announced.size >= foldersMax) return;
+    this.#announced.add(folder);
+    this.#onNewFolder();
   }
 }

@@ -1,6 +1,8 @@
-/** Decides from a file's path whether it is data, and which folder an administrator would replicate for it. */
+/** Decides from a file's path and kind whether it is data, and which folder an administrator would replicate for it. */
+
 import { lstatSync, realpathSync, type Stats } from 'node:fs';
 import { dirname } from 'node:path';
+import { readPlainFile } from '../../io/files/plain-file.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
 import { isLog, isVolatile } from '../units/provided-paths.ts';
 
@@ -15,15 +17,26 @@ export type IsLocal = (path: string) => boolean;
 /** A container engine's own files follow from its images, but those of its volumes do not. */
 const ofTheHost =
   /^\/(proc|sys|dev|var\/(log|lib\/(systemd|sss|heartbeat|docker|containerd|containers|cni)))\/(?!(storage\/)?volumes\/[^/]+\/_data\/)/;
-/** Each host fetches or computes these again: Postfix's TLS state, and the DNS root's key. */
-const regenerated = /^\/var\/lib\/(postfix\/|unbound\/root\.key)/;
-const dispensableFolder = /\/([^/]*cache[^/]*|([^/]*[._-])?te?mp|logs?)\//i;
-const dispensableFile = /[._-](log[.-][^/]*|pid|lo?ck|te?mp|swp)$|\/(lock|pid)$/i;
+/** Each host fetches or computes these again: Postfix's TLS state, the DNS root's key, a clock's drift, and proxies' caches. */
+const regenerated = /^\/var\/(lib\/(postfix\/|unbound\/root\.key|varnish\/|(chrony|ntp\w*)\/)|spool\/squid\/)/;
+/** A service's own folder may have any name. */
+const ownFolder = /^\/var\/(lib(\/private)?|spool)\/[^/]+(?=\/)/;
+/** A folder of logs counts only for the files directly in it, because Kafka keeps its topics below one. */
+const dispensableFolder = /\/([^/]*[._-])?(caches?|te?mp|sessions?)\/|\/logs?\/[^/]*$/i;
+const dispensableFile = /[._-](log[.-][^/]*|pid|lo?ck|te?mp|swp|cache)$|\/(lock|pid)$/i;
+/** Kafka, LevelDB and RocksDB give their write-ahead logs only a number. */
+const databaseFile = /\.(sqlite3?|db3?|rdb|aof|[lmt]db|ibd|wal)(-wal)?$|\/(?!20\d{6}\.)\d{6,}\.log$/i;
 
-export const isData = (file: string): boolean =>
-  file.startsWith('/') &&
-  ![isVolatile, isLog].some((test) => test(file)) &&
-  ![ofTheHost, regenerated, dispensableFolder, dispensableFile].some((pattern) => pattern.test(file));
+const isSqlite = (file: string): boolean =>
+  orElse(false, () => readPlainFile(file, 15)?.toString() === 'SQLite format 3');
+
+/** It may read the file, so ask `IsLocal` first. */
+export function isData(file: string): boolean {
+  if (!file.startsWith('/') || isVolatile(file) || ofTheHost.test(file) || regenerated.test(file)) return false;
+  const isDispensable =
+    isLog(file) || dispensableFile.test(file) || dispensableFolder.test(file.replace(ownFolder, ''));
+  return !isDispensable || databaseFile.test(file) || isSqlite(file);
+}
 
 export const entryAt = (path: string): Stats | undefined =>
   orElse(undefined, () => lstatSync(path, { throwIfNoEntry: false }));

@@ -45,9 +45,20 @@ function filesOpenForWriting(pid: string, isLocal: IsLocal): string[] {
   return orElse([], () => firstEntries(folder, descriptorsMax)).flatMap(({ name }) =>
     orElse([], () => {
       const path = readlinkSync(join(folder, name));
-      const isWritten = Number(name) > 2 && isData(path) && (lstatSync(join(folder, name)).mode & 0o200) !== 0;
-      return isWritten && isLocal(path) && entryAt(path)?.isFile() ? [path] : [];
+      const isWritten = Number(name) > 2 && path.startsWith('/') && (lstatSync(join(folder, name)).mode & 0o200) !== 0;
+      return isWritten && isLocal(path) && isData(path) && entryAt(path)?.isFile() ? [path] : [];
     }),
+  );
+}
+
+/** Returns whether one of the processes listens on a Unix socket. */
+export function hasUnixListener(pids: readonly string[]): boolean {
+  const table = orElse('', () => readFileSync('/proc/net/unix', 'latin1'));
+  const listening = new Set([...table.matchAll(/ 00010000 \w+ \w+ +(\d+)/g)].map(([, inode]) => `socket:[${inode}]`));
+  return pids.some((pid) =>
+    orElse([], () => firstEntries(`/proc/${pid}/fd`, descriptorsMax)).some(({ name }) =>
+      listening.has(orElse('', () => readlinkSync(`/proc/${pid}/fd/${name}`))),
+    ),
   );
 }
 
@@ -55,7 +66,7 @@ function filesOpenForWriting(pid: string, isLocal: IsLocal): string[] {
 const mappedFiles = (pid: string, isLocal: IsLocal): string[] =>
   [...orElse('', () => readFileSync(`/proc/${pid}/maps`, 'utf8')).matchAll(/^\S+ .w.s [^/\n]*(\/.*)/gm)]
     .map(([, path = '']) => path)
-    .filter((path) => isData(path) && isLocal(path) && entryAt(path)?.isFile());
+    .filter((path) => isLocal(path) && isData(path) && entryAt(path)?.isFile());
 
 /** With `DynamicUser=`, the folder in /var/lib is a link. */
 export const stateFoldersOf = (properties: UnitProperties): string[] =>
@@ -72,7 +83,7 @@ function dataIn(top: string, isLocal: IsLocal, isOwner: (uid: number) => boolean
       const file = join(folder, entry.name);
       left -= 1;
       if (entry.isDirectory() && isLocal(file)) folders.push(file);
-      else if (entry.isFile() && isData(file) && isLocal(file) && isOwner(entryAt(file)?.uid ?? 0))
+      else if (entry.isFile() && isLocal(file) && isData(file) && isOwner(entryAt(file)?.uid ?? 0))
         return [{ folder: top, file }];
     }
   return [];
@@ -81,10 +92,10 @@ function dataIn(top: string, isLocal: IsLocal, isOwner: (uid: number) => boolean
 export const hasData = (folder: string, isLocal: IsLocal): boolean => dataIn(folder, isLocal, Boolean).length > 0;
 
 /** A server that keeps its data in memory may first save it at its stop. Its package has made the folder for that. */
-function awaitedIn(folder: string, isLocal: IsLocal): WrittenFile[] {
+function awaitedIn(folder: string, isLocal: IsLocal, isDeclared = false): WrittenFile[] {
   const isEmpty = (): boolean => orElse(false, () => firstEntries(folder, 1).length === 0);
   const entry = isLocal(folder) ? entryAt(folder) : undefined;
-  return entry?.isDirectory() && entry.uid !== 0 && isEmpty() ? [{ folder, file: folder }] : [];
+  return entry?.isDirectory() && (isDeclared || entry.uid !== 0) && isEmpty() ? [{ folder, file: folder }] : [];
 }
 
 export function presentData(properties: UnitProperties, isLocal: IsLocal): WrittenFile[] {
@@ -97,7 +108,7 @@ export function presentData(properties: UnitProperties, isLocal: IsLocal): Writt
   const isChroot = (): boolean =>
     pids.some((pid) => orElse('', () => readlinkSync(`/proc/${pid}/root`)) === `/var/lib/${name}`);
   const awaited = properties.get('StateDirectory')?.join()
-    ? []
+    ? stateFoldersOf(properties).flatMap((top) => awaitedIn(top, isLocal, true))
     : awaitedIn(`/var/lib/${name}`, isLocal).filter(() => !isChroot());
   const open = pids.flatMap((pid) => [...filesOpenForWriting(pid, isLocal), ...mappedFiles(pid, isLocal)]);
   return [...declared, ...conventional, ...awaited, ...[...new Set(open)].map(withFolder)];

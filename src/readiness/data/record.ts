@@ -1,5 +1,4 @@
-/** The files in the state directory that hold the folders with data, and whether those count in the verdict. */
-import { existsSync } from 'node:fs';
+/** The file in the state directory that holds the folders with data. */
 import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { replaceDurably } from '../../durable/files.ts';
@@ -19,7 +18,6 @@ export const parseFolders: JsonParser<DataFolder[]> = jsonParser({
   items: { type: 'object', required: ['folder', 'file', 'unit'], properties: { folder: text, file: text, unit: text } },
 });
 const foldersFile = (stateDir: string): string => join(stateDir, 'data-folders.json');
-const judgedFile = (stateDir: string): string => join(stateDir, 'data-judged');
 
 /** A damaged record counts as none, and the next writes restore it. */
 export function readDataFolders(stateDir: string): DataFolder[] {
@@ -29,8 +27,3 @@ export function readDataFolders(stateDir: string): DataFolder[] {
 
 export const writeDataFolders = (stateDir: string, folders: readonly DataFolder[]): void =>
   replaceDurably(foldersFile(stateDir), JSON.stringify(folders), 0o600);
-
-export const isDataJudged = (stateDir: string): boolean => existsSync(judgedFile(stateDir));
-
-/** The peer adopts this. It needs no way back, because each folder can be accepted. */
-export const judgeData = (stateDir: string): void => replaceDurably(judgedFile(stateDir), '', 0o600);

@@ -7,7 +7,6 @@ import { afterLinks } from '../links.ts';
 import { mountsOf } from '../survey.ts';
 import type { UnitProperties } from '../unit-properties.ts';
 import { presentData, stateFoldersOf } from './present-data.ts';
-import { isDataJudged } from './record.ts';
 
 const pathSettings = /^(Exec\w+|Environment\w*|\w+Directory|RequiresMountsFor|(ReadWrite|Bind\w*)Paths)$/;
 
@@ -42,7 +41,6 @@ export function usedMounts(
 export const untiedMountsCheck: Check = {
   name: 'untied-mounts',
   async run({ services, resources, directories }) {
-    const level = isDataJudged(directories.stateDir) ? 'warning' : 'note';
     const findings: ReadinessFinding[] = [];
     for (const service of services.filter(({ isActive }) => isActive))
       for (const other of resources.filter(({ untied }) => untied?.includes(service.id))) {
@@ -53,7 +51,7 @@ export const untiedMountsCheck: Check = {
         ];
         for (const mount of usedMounts(service.properties, written, mounts, read)) {
           const text = `${service.unit} uses ${mount}, but is not tied to the resource ${other.id}, which mounts it. They can run on different hosts, and the unit would then lack its data. Put it into the group that has the mount, or run: pairbeat readiness accept`;
-          findings.push({ resource: service.id, level, text });
+          findings.push({ resource: service.id, level: 'warning', text });
         }
       }
     return { checked: [], findings };

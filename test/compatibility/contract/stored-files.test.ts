@@ -26,7 +26,6 @@ import type { Log } from '../../../src/ports/log.ts';
 import { verdictConditions } from '../../../src/protocol/alerts.ts';
 import { defaultDirectories } from '../../../src/protocol/directories.ts';
 import { isPasswordOf, parseAccounts } from '../../../src/protocol/web-accounts.ts';
-import { isDataJudged } from '../../../src/readiness/data/record.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { webPassword } from './caller.ts';
 import {
@@ -131,7 +130,8 @@ const readers: readonly (readonly [RegExp, (file: StoredFile) => void | Promise<
     ({ path, stateDir }) => expectOpensWhole(stateDir, relative(stateDir, path)),
   ],
   [/^state\/planned-work$/, ({ stateDir }) => expectWorkContinues(stateDir)],
-  [/^state\/data-judged$/, ({ stateDir }) => expect(isDataJudged(stateDir)).toBe(true)],
+  // It only turned on a check that is now always on, and holds nothing.
+  [/^state\/data-judged$/, ({ path }) => expect(readFileSync(path, 'utf8')).toBe('')],
   [/^state\/pairbeat\.backup$/, ({ path }) => expect(expectBackupOpensWhole(path).nodes).toEqual(['node1', 'node2'])],
   [
     /^state\/files\/previous\//,

@@ -1,4 +1,4 @@
-/** `npm test -- task-data [--minutes N]`: the plans and the status name data that would stay behind, and nothing else. */
+/** `npm test -- task-data [--minutes N]`: a unit stays with its local data, and nothing else counts as data. */
 import assert from 'node:assert/strict';
 import { parseArguments } from '../../support/arguments.ts';
 import { exitCode } from '../../support/results.ts';
@@ -35,7 +35,7 @@ function stepsOn(site: Site): Step[] {
   const named = async (): Promise<string[]> => [...new Set((await status()).match(/(?<=keeps data in )[^,]+/g))].sort();
   const accept = (...folders: string[]) => pairbeat(node2, 'readiness', 'accept', '--always', ...folders);
   const story: Record<string, () => Promise<unknown>> = {
-    async 'the plan of add service names the folder, and --yes chooses nothing'() {
+    async 'the plan of add service names the folder, and --yes chooses to stay'() {
       await site.both(async (host) => {
         host.write('/etc/nginx/conf.d/proxy.conf', proxy);
         host.write('/srv/notes/app.js', notes);
@@ -51,8 +51,8 @@ function stepsOn(site: Site): Step[] {
       await pairbeat(node1, 'rehearse', '--automatic', 'off');
       const said = await pairbeat(node1, 'add', 'service', 'notes', '--yes');
       assert.match(said.replace(/\s+/g, ' '), /add volume \/var\/lib\/notes .*accept --always \/var\/lib\/notes/);
-      await until('the status is DEGRADED', async () =>
-        /^DEGRADED.*keeps data in \/var\/lib\/notes/.test(await status()),
+      await until('the unit cannot fail over', async () =>
+        /CANNOT FAIL OVER.*keeps data in \/var\/lib\/notes/.test(await status()),
       );
     },
     async 'logs, caches and temporary files under load are no data'() {
@@ -68,12 +68,24 @@ function stepsOn(site: Site): Step[] {
       await waitUntil('both folders are named', 120_000, async () => (await named()).length === 3, 3000);
       assert.deepEqual(await named(), ['/srv/notes/exports', '/srv/notes/uploads', '/var/lib/notes']);
     },
-    async 'a planned move succeeds, and warns'() {
-      const said = await pairbeat(node1, 'move');
-      assert.match(
-        said.replace(/\s+/g, ' '),
-        /Warning: The data of notes in \/srv\/notes\/uploads has stayed on node1/,
-      );
+    async 'every planned move is refused'() {
+      for (const command of [
+        'pairbeat move',
+        'pairbeat standby',
+        'pairbeat drill --yes',
+        'pairbeat patch --yes -- true',
+        'hb_standby',
+        'crm node standby',
+      ]) {
+        const { code } = await node1.run(command.split(' '));
+        assert.notEqual(code, 0, command);
+      }
+      assert.equal((await ask('/')).code, 0);
+    },
+    async 'a forced patch stops the unit only for its own host'() {
+      await pairbeat(node1, 'patch', '--force', '--watch', '1', '--yes', '--', 'true');
+      await until('the unit answers', async () => (await ask('/upload')).code === 0);
+      assert.notEqual((await node2.run(['test', '-e', '/var/lib/notes/notes.db'])).code, 0);
     },
     async 'a copy and an acceptance end the findings'() {
       await pairbeat(node1, 'add', 'files', '/srv/notes/exports', '--from', 'node1', '--yes');

@@ -53,7 +53,7 @@ const choicesOf = (host: Host): Promise<string> =>
   shell(
     host,
     `cd /etc/ha.d; find . -type f ! -name pairbeat.conf -printf '%m %u:%g ' -exec md5sum {} ';' | sort
-    cd /var/lib/heartbeat; md5sum unit-guard.json health-failover.json requests.json data-judged
+    cd /var/lib/heartbeat; md5sum unit-guard.json health-failover.json requests.json
     grep -o '"ignored":.*' compared.json`,
   );
 

@@ -39,7 +39,6 @@ export const traitsOf = (site: Site): Promise<object[]> =>
     return {
       ...{ unitGuard, healthFailover, upgrade, rehearses: rehearsal?.isOn, canFailOver: cluster?.verdict.canFailOver },
       requests: await pairbeat(host, 'request'),
-      judgesData: (await host.run(['test', '-e', '/var/lib/heartbeat/data-judged'])).code === 0,
       dropIns: Object.fromEntries(paths.map((path) => [path, host.read(path)])),
     };
   });

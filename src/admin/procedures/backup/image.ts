@@ -30,7 +30,7 @@ export interface Image {
 }
 
 const settings =
-  /(unit-guard|health-failover|requests|rehearsal-(setting|accepted)|compared|data-folders|init)\.json(\.previous)?|data-judged|accepted-[\w-]+/;
+  /(unit-guard|health-failover|requests|rehearsal-(setting|accepted)|compared|data-folders|unit-records|init)\.json(\.previous)?|data-judged|accepted-[\w-]+/;
 /** A backup can name no other path. The identity, the promises and the records of data belong to the old hosts. */
 export const savedTree: RegExp = new RegExp(
   `^(ha\\.d|default/heartbeat|state/(${settings.source})|units/pairbeat-(web|serve)\\.service\\.d)$`,

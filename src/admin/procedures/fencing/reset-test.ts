@@ -3,7 +3,7 @@ import { ask } from '../../../client/connection.ts';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
-import { moveAllTo } from '../rolling/move-all.ts';
+import { moveAllTo, returnToData } from '../rolling/move-all.ts';
 import { awaitReady, readModel, servedOnlyBy } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import type { Notes, TaskContext, TaskStep } from '../runner/task.ts';
@@ -151,16 +151,23 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
     async perform(notes) {
       const noted = parseAttempt(notes.get(note) ?? '');
       const earlier = noted.ok ? await judge(noted.value, true) : success(false);
-      if (!earlier.ok || earlier.value) return earlier;
+      const finish = (): Promise<Result<unknown>> => returnToData(context, 'pairbeat add fencing');
+      if (!earlier.ok || earlier.value) return earlier.ok ? finish() : earlier;
       for (let count = noted.ok ? noted.value.count + 1 : 1; count <= attemptsMax; count += 1) {
         const attempt = await reset(notes, count);
         if (!attempt.ok && !interrupted.aborted && !(await readFacts()).ok && count < attemptsMax) continue;
         const verdict = attempt.ok ? await judge(attempt.value, false) : attempt;
-        if (!verdict.ok || verdict.value) return verdict;
+        if (!verdict.ok || verdict.value) return verdict.ok ? finish() : verdict;
       }
       return failure('fencing-no-reset', { ...fields, detail: 'another device or a power cut reset it first' });
     },
     // The device must stay until the node has power again.
-    undo: async (notes) => (notes.get(note) === undefined ? success(undefined) : waitForBoth()),
+    undo: async (notes) =>
+      notes.get(note) === undefined
+        ? success(undefined)
+        : inOrder(
+            () => waitForBoth(),
+            () => returnToData(context, 'pairbeat add fencing'),
+          ),
   };
 }

@@ -1,14 +1,14 @@
 /** Names the data of a unit in the plans of `pairbeat init` and `add service`. */
-import { type Result, success } from '../../../core/base/result.ts';
+import { ask } from '../../../client/connection.ts';
+import type { Result } from '../../../core/base/result.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
 import type { Host } from '../../../readiness/check.ts';
 import type { Access } from '../../../readiness/containers/engine.ts';
 import { plannedPaths } from '../../../readiness/containers/mounts.ts';
 import { generatedWorkload, isDockerStopped, workloadOf } from '../../../readiness/containers/workload.ts';
 import { choicesText, plannedFolders } from '../../../readiness/data/choices.ts';
-import { judgeData } from '../../../readiness/data/record.ts';
 import { parseProperties } from '../../../readiness/unit-properties.ts';
-import { attemptOn } from '../runner/node-steps.ts';
+import { inOrder } from '../runner/run-procedure.ts';
 import type { UnitFacts } from './host.ts';
 import type { RunProgram } from './systemd.ts';
 
@@ -39,7 +39,13 @@ export async function dataChoices(
 }
 
 export const withChoiceHint = (choices: readonly string[]): string[] =>
-  choices.length === 0 ? [] : [...new Set(choices), 'The status is DEGRADED until you have chosen for each folder.'];
+  choices.length === 0
+    ? []
+    : [...new Set(choices), 'Until you have chosen for each folder, such a unit runs only on the host with its data.'];
 
-export const startJudgingData = (node: string, { stateDir }: Host['directories']): Promise<Result<void>> =>
-  attemptOn(node, async () => success(judgeData(stateDir)));
+export const unprotectedText: string =
+  'Until the pair has a fence device or a witness, a timer, a worker or a unit with copied data is taken over only after "pairbeat confirm-off". "pairbeat allow running-twice UNIT" changes that.';
+
+/** From now on, the units are taken over without protection only once they are seen to be servers without data. */
+export const recordAsNew = (runDir: string, units: readonly string[]): Promise<Result<unknown>> =>
+  inOrder(...units.map((unit) => () => ask(runDir, 'chooseForUnit', { unit, choice: 'new' })));

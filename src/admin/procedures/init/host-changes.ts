@@ -5,7 +5,6 @@ import { dirname, join } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { makeDirectoryDurably, removeDurably, removeEmptyDirectoryDurably } from '../../../durable/files.ts';
 import type { Directories } from '../../../protocol/directories.ts';
-import { judgeData } from '../../../readiness/data/record.ts';
 import { readRehearsal, writeRehearsal } from '../../../readiness/rehearsal/record.ts';
 import type { Argv, FirewallBlock } from '../../firewall.ts';
 import { sleepDropIn, sleepDropInText, unitFile } from '../../local/unit-file.ts';
@@ -196,7 +195,6 @@ export class HostChanges {
     const { stateDir } = this.#places;
     const { serial, isOn } = readRehearsal(stateDir, 'setting');
     if (this.#record?.rehearses && !isOn) writeRehearsal(stateDir, 'setting', { serial: serial + 1, isOn: true });
-    if (this.#record?.judgesData) judgeData(stateDir);
     return this.#change({ stage }, [systemctl('enable', daemonUnit), systemctl('start', daemonUnit)]);
   }
 

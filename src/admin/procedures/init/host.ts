@@ -106,7 +106,6 @@ export interface Host {
       readonly activeOnPeer: readonly string[];
       readonly rehearses?: boolean;
       readonly projects?: readonly NewProject[];
-      readonly judgesData?: boolean;
     }
   >;
   readonly openFirewall: Step<readonly FirewallBlock[]>;

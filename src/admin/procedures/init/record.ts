@@ -18,8 +18,6 @@ export interface InitRecord extends Run {
   readonly rehearses?: boolean;
   /** The Compose projects for which the run writes a unit. */
   readonly projects?: readonly NewProject[];
-  /** After the last step, data that would stay behind makes the status DEGRADED. */
-  readonly judgesData?: boolean;
   readonly wasDaemonEnabled: boolean;
   /** The entries of the state, CIB and run directories before the run, and the directories that existed. */
   readonly formerPaths: readonly string[];

@@ -40,8 +40,8 @@ export interface InitParts extends Dialogue {
   noteKept(node: string, folder: string): void;
   showPlan(plan: InitPlan, steps: readonly string[]): void;
   awaitService(): Promise<Result<unknown>>;
-  /** Turns on the unit guard and the health failover. */
-  guardUnits(): Promise<Result<unknown>>;
+  /** Turns on the unit guard and the health failover, and records the units as new. */
+  guardUnits(units: readonly string[]): Promise<Result<unknown>>;
   addRequests?(
     planned: readonly UnitRequest[],
     nodes: readonly string[],
@@ -233,7 +233,7 @@ function stepsOf(setup: Setup, parts: InitParts): Step[] {
     async () => {
       const started = await onBoth(pair, (host) => host.start());
       const served = started.ok ? await parts.awaitService() : started;
-      const guarded = served.ok ? await parts.guardUnits() : served;
+      const guarded = served.ok ? await parts.guardUnits(setup.plan.purpose.units) : served;
       const { requests, purpose } = setup.plan;
       const services = purpose.units
         .flatMap((name) => unitName(name) ?? [])
@@ -257,7 +257,7 @@ function stepsOf(setup: Setup, parts: InitParts): Step[] {
 
 async function begin(setup: Setup, parts: InitParts): Promise<RunResult<unknown>> {
   const { pair, plan, facts } = setup;
-  const run = { id: randomUUID(), purpose: plan.purpose, rehearses: plan.rehearses, judgesData: true };
+  const run = { id: randomUUID(), purpose: plan.purpose, rehearses: plan.rehearses };
   const begun = await onBoth(pair, (host, side) =>
     host.begin({
       ...run,

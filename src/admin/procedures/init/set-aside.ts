@@ -31,6 +31,7 @@ const ownNames: ReadonlySet<string> = new Set([
       'witness-addresses',
       'crm-configured',
       'unit-guard',
+      'unit-records',
       'health-failover',
       'compared',
       'rehearsal-setting',

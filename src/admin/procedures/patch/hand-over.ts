@@ -1,10 +1,12 @@
 /** Moves the services to a host, and finds out whether they work there. */
+
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { type ClusterModel, type ClusterResource, startingCode } from '../../../protocol/cluster-model.ts';
 import { type MoveView, openClientView } from '../../drill/client-view.ts';
 import { peerOf } from '../../everyday/units.ts';
+import { leavingData } from '../../readiness.ts';
 import { nodeAsker } from '../../requests.ts';
 import { moveAllTo } from '../rolling/move-all.ts';
 import { awaitReady, movableFrom, readModel } from '../rolling/ready.ts';
@@ -64,7 +66,7 @@ async function watch(
       if (answered === undefined) continue;
       if (!answered.ok)
         return failedOn(node, String(answered.problem.fields['address']), describeLine(answered.problem));
-      const down = now.value.verdict.reasons.find(({ state }) => state === 'down');
+      const down = leavingData(now.value).verdict.reasons.find(({ state }) => state === 'down');
       if (watchedMs >= seconds * 1000) return down === undefined ? now : failedOn(node, '', down.text);
       watchedMs += 500;
     }
@@ -92,7 +94,8 @@ export const awaitService = (context: TaskContext): Promise<Result<ClusterModel>
   waitFor(context, recoveryMsMax, async () => {
     const cluster = await readModel(context.pair);
     const down =
-      cluster.ok && cluster.value.verdict.reasons.find(({ state, code }) => state === 'down' || code === startingCode);
+      cluster.ok &&
+      leavingData(cluster.value).verdict.reasons.find(({ state, code }) => state === 'down' || code === startingCode);
     return down ? failure('patch-refused', { reason: `${down.text} ${down.advice}` }) : cluster;
   });
 

@@ -1,9 +1,11 @@
 /** `pairbeat patch`: runs a command on the passive host, moves the services there, and then runs it on the other host. */
+
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { plainText } from '../../../messages/plain-text.ts';
 import { copyForPatch } from '../files/lifecycle.ts';
 import { rebootOnce } from '../rolling/boot.ts';
+import { returnToData } from '../rolling/move-all.ts';
 import { awaitReady, readModel } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import type { Notes, Summary, Task, TaskContext, TaskStep } from '../runner/task.ts';
@@ -95,7 +97,15 @@ function moveStep({ order: [first, second], services, watchSeconds }: PatchPlan,
   };
 }
 
-function describe({ command, reboots, order: [first, second], services, watchSeconds, folders }: PatchPlan): Summary {
+function describe({
+  command,
+  reboots,
+  order: [first, second],
+  services,
+  watchSeconds,
+  folders,
+  staying,
+}: PatchPlan): Summary {
   const typed = command
     .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
     .join(' ');
@@ -110,6 +120,9 @@ function describe({ command, reboots, order: [first, second], services, watchSec
     lines: [
       ...(command.length > 0 ? ofCommand : []),
       ...(services === '' ? [] : [ofMove]),
+      ...(staying
+        ? [`Because of its local data, ${staying} is stopped from then on, until its group returns at the end.`]
+        : []),
       ...(reboots
         ? ['While a host reboots, the pair cannot fail over. This command continues after the reboot of this host.']
         : []),
@@ -119,7 +132,7 @@ function describe({ command, reboots, order: [first, second], services, watchSec
 }
 
 async function report(
-  { order: [first, second], services }: PatchPlan,
+  { order: [first, second], services, staying }: PatchPlan,
   context: TaskContext,
   notes: Notes,
 ): Promise<Summary> {
@@ -131,14 +144,14 @@ async function report(
   // The fence devices and the witness need a moment after a reboot.
   await waitFor(context, 20_000, async () => {
     const now = await readModel(context.pair);
-    return now.ok && now.value.verdict.canFailOver ? now : failure('procedure-step-failed');
+    return now.ok && (staying || now.value.verdict.canFailOver) ? now : failure('procedure-step-failed');
   });
   await copyForPatch(context, first);
   const cluster = await readModel(context.pair);
   const reasons = cluster.ok ? cluster.value.verdict.reasons : [];
   return {
     lines: [
-      `Both hosts are patched.${services === '' ? '' : ` The services run on ${first}; "pairbeat move ${second}" would move them back.`}`,
+      `Both hosts are patched.${services === '' || staying ? '' : ` The services run on ${first}; "pairbeat move ${second}" would move them back.`}`,
       ...reasons.map(({ text }) => `Note: ${text}`),
     ],
     data: { patched: [first, second] },
@@ -160,6 +173,8 @@ export const patchTask: Task<PatchRequest, PatchPlan> = {
     const moves = plan.services === '' ? [] : [moveStep(plan, context)];
     const rehearsals = plan.rehearses ? [rehearsalStep(context, first)] : [];
     const steps = [...hostSteps(plan, context, first), ...rehearsals, ...moves, ...hostSteps(plan, context, second)];
+    if (plan.staying)
+      steps.push({ title: `Start ${plan.staying} again`, perform: () => returnToData(context, 'pairbeat patch') });
     return steps.map((step) => ({
       ...step,
       async perform(notes) {

@@ -1,10 +1,12 @@
 /** Decides whether the pair can be patched, and which host is first. */
+
 import { randomUUID } from 'node:crypto';
 import { basename } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { type ClusterModel, startingCode } from '../../../protocol/cluster-model.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import { namesOf, peerOf } from '../../everyday/units.ts';
+import { checkBeforeMove, unreadyTargets } from '../../readiness.ts';
 import { needsManualRejoin } from '../../replication.ts';
 import { partsOf } from '../features.ts';
 import { movableFrom } from '../rolling/ready.ts';
@@ -18,6 +20,7 @@ export interface PatchRequest {
   readonly reboots: boolean;
   readonly watchSeconds: number;
   readonly skipsRehearsal?: true;
+  readonly isForced?: true;
 }
 
 export interface PatchPlan extends PatchRequest, Launch {
@@ -30,6 +33,8 @@ export interface PatchPlan extends PatchRequest, Launch {
   readonly packages?: string;
   /** It adds a step, so the records of 1.2.0 must not have it. */
   readonly rehearses?: true;
+  /** The units with local data, which are stopped while their host is patched. */
+  readonly staying?: string;
 }
 
 const commandBytesMax = 16_384;
@@ -91,9 +96,14 @@ export function planOf(request: PatchRequest, cluster: ClusterModel, [here, ther
 
 export async function makePlan(request: PatchRequest, { pair, warn }: TaskContext): Promise<Result<PatchPlan>> {
   const { command, reboots } = request;
+  await checkBeforeMove(pair.directories.runDir);
   const status = await pair.status();
   if (!status.ok) return status;
   const cluster = modelOf(status.value);
+  const withData = cluster.resources.filter(({ data, servingOn }) => data && servingOn.length > 0);
+  const [parting] = withData.flatMap(unreadyTargets).filter(({ code }) => code === 'move-leaves-data');
+  if (parting && !request.isForced) return { ok: false, problem: parting };
+  const staying = withData.map(({ id }) => id).join(', ');
   const hasUnits = cluster.resources.some(
     ({ agent, clone }) => clone === undefined && /^(systemd|service|lsb)\b/.test(agent),
   );
@@ -109,7 +119,12 @@ export async function makePlan(request: PatchRequest, { pair, warn }: TaskContex
   const isAutomatic = status.value.rehearsal?.isOn === true;
   if (request.skipsRehearsal && !isAutomatic) warn({ code: 'rehearsal-not-planned', fields: {} });
   const rehearses = isAutomatic && !request.skipsRehearsal && ordered.value.services !== '';
-  const plan = { ...ordered.value, ...(folders.length > 0 && { folders }), ...(rehearses && { rehearses }) };
+  const plan = {
+    ...ordered.value,
+    ...(folders.length > 0 && { folders }),
+    ...(rehearses && { rehearses }),
+    ...(staying && { staying }),
+  };
   const checked = await onBoth(pair, commandSteps, (host) => host.check({ command, reboots }));
   if (!checked.ok) return checked;
   if (reboots || !changesOnlyPackages(command)) return success(plan);

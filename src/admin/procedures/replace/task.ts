@@ -1,8 +1,10 @@
 /** `pairbeat replace`: makes a new or cloned host the peer, while the survivor keeps serving. */
+
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
+import { findingCodes } from '../../../protocol/readiness.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { withAttributeChanges } from '../../attributes.ts';
 import { checkReadiness } from '../../readiness.ts';
@@ -142,7 +144,7 @@ function admitStep({ node, hasDevices, witness, databases }: ReplacePlan, contex
     const cluster = await readModel(pair);
     if (!cluster.ok) return cluster;
     const faults = cluster.value.resources.flatMap(({ id, on }) =>
-      on[node]?.unready ? `${id}: ${on[node].unready}` : [],
+      on[node]?.unready && on[node].unreadyCode !== findingCodes.data ? `${id}: ${on[node].unready}` : [],
     );
     return faults.length === 0 ? cluster : failure('replace-not-ready', { node, faults: faults.join('; ') });
   }

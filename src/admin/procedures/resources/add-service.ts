@@ -3,11 +3,10 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { newId } from '../../../core/cib/ids.ts';
 import { udpWarnings } from '../../../io/requests/udp-replies.ts';
 import { rehearsalPlanText } from '../../../protocol/rehearsal-view.ts';
-import { isDataJudged } from '../../../readiness/data/record.ts';
 import { checkUrl } from '../../requests.ts';
 import { findDefinition, withoutInstanceNumber } from '../../resources.ts';
 import { type ServiceAddress, unitPrimitive } from '../../setup-files.ts';
-import { startJudgingData, withChoiceHint } from '../init/data-choices.ts';
+import { recordAsNew, unprotectedText, withChoiceHint } from '../init/data-choices.ts';
 import type { NewProject, UnitFacts } from '../init/host.ts';
 import { shortName, unitObstacle } from '../init/plan.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -53,7 +52,6 @@ interface ServicePlan extends Addition, Pick<ServiceRequest, 'unit' | 'url'> {
   readonly restarts?: readonly string[];
   /** By node, the Compose project for which the unit is written. */
   readonly projects?: Record<string, NewProject>;
-  readonly judgesData?: boolean;
 }
 
 /** A unit of Type=simple counts as started before its program has read its configuration. */
@@ -103,6 +101,7 @@ function hostChanges(context: TaskContext, plan: ServicePlan): TaskStep[] {
         const active = await awaitAnchor(context, plan);
         if (!active.ok) return active;
         return inOrder(
+          () => recordAsNew(pair.directories.runDir, [unit]),
           () => on(peerOf(pair, active.value)).stop({ unit }),
           () => on(active.value).start({ unit, watchMs }),
         );
@@ -185,6 +184,11 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       isActive,
       isEnabled,
     }));
+    const [running, ...others] = surveys.value.flatMap((one, side) =>
+      one.unit.isActive ? [{ ...one, node: pair.nodes[side]! }] : [],
+    );
+    if (running?.dataChoices?.length && others.length === 0 && running.node !== node)
+      return failure('service-data-elsewhere', { unit, node: running.node, active: node });
     const status = await pair.status();
     const warnings = [
       ...former
@@ -193,6 +197,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       ...(unit.endsWith('.timer') ? [timerText] : []),
       ...new Set(surveys.value.flatMap((one) => one.unit.warnings ?? [])),
       ...withChoiceHint(surveys.value.flatMap(({ dataChoices = [] }) => dataChoices)),
+      ...(status.ok && status.value.protection.state === 'UNPROTECTED' ? [unprotectedText] : []),
       ...(reservedIds.includes(name) ? [`To take it out again, run "pairbeat remove service ${name}".`] : []),
       ...new Set(surveys.value.flatMap(freeTriggers).map((one) => `${one.id} must stay stopped on the passive host.`)),
       ...new Set(surveys.value.flatMap(({ doubtfulPorts }) => udpWarnings(unit, doubtfulPorts))),
@@ -204,7 +209,6 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     const wanted = request.url ?? (unit.endsWith('.service') ? undefined : false);
     const turnsRehearsalOn = await isRehearsalUnchosen(pair);
     const restarts = group ? groupLines(group) : restartLines(situation.value, addition);
-    const judgesData = !isDataJudged(pair.directories.stateDir);
     return success({
       plan: {
         ...addition,
@@ -214,7 +218,6 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
         former,
         warnings,
         turnsRehearsalOn,
-        judgesData,
         group,
         restarts,
         ...projectsOf(pair, surveys.value),
@@ -227,9 +230,6 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       ...(plan.restarts ?? []),
       ...plan.warnings,
       ...(plan.turnsRehearsalOn ? [rehearsalPlanText] : []),
-      ...(plan.judgesData
-        ? ['From now on, data of any service that would stay behind makes the status DEGRADED.']
-        : []),
     ],
     data: { id: plan.primitive.id, unit: plan.unit, with: plan.place.name, node: plan.node, notes: plan.warnings },
   }),
@@ -243,12 +243,5 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     joinStep(context, plan),
     ...(plan.turnsRehearsalOn ? [rehearsalStep(context)] : []),
   ],
-  async report(plan, context) {
-    // It is no step, because the peer adopts the setting, and so it cannot be undone.
-    const judged = plan.judgesData
-      ? await startJudgingData(context.pair.nodes[0], context.pair.directories)
-      : undefined;
-    if (judged?.ok === false) context.warn(judged.problem);
-    return additionReport(context, plan, plan.unit);
-  },
+  report: (plan, context) => additionReport(context, plan, plan.unit),
 };

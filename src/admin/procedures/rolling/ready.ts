@@ -1,11 +1,11 @@
-/** Waits until a node could take over every service. Warnings, such as differences between the hosts, do not count. */
+/** Waits until a node could take over every service. Warnings, and units that stay with their data, do not count. */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { ClusterModel } from '../../../protocol/cluster-model.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import { isChanging, isUniqueInstance } from '../../drill/plan.ts';
 import { obstacleToMove } from '../../everyday/obstacles.ts';
 import { isManaged, isProbing, peerOf, type Unit, unitsOf } from '../../everyday/units.ts';
-import { checkReadiness } from '../../readiness.ts';
+import { checkReadiness, leavingData } from '../../readiness.ts';
 import type { RunningPair } from '../runner/running-pair.ts';
 import type { TaskContext } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
@@ -22,7 +22,8 @@ export const servedOnlyBy = (cluster: ClusterModel, node: string): Unit[] =>
 export const movableFrom = (cluster: ClusterModel, node: string): Unit[] =>
   servedOnlyBy(cluster, node).filter(({ members }) => !members.some(isUniqueInstance));
 
-export function checkReady(cluster: ClusterModel, node: string): Result<ClusterModel> {
+export function checkReady(model: ClusterModel, node: string): Result<ClusterModel> {
+  const cluster = leavingData(model);
   if (!cluster.nodes.some(({ name, online }) => name === node && online))
     return failure('procedure-node-unavailable', { node, state: 'offline' });
   const obstacle = obstacleToMove(cluster, servedOnlyBy(cluster, peerOf(cluster, node)).filter(isManaged), node);

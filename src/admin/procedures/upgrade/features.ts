@@ -5,7 +5,6 @@ import type { Feature } from '../../../protocol/upgrade.ts';
 import { setHealthFailover } from '../../health-failover.ts';
 import { chooseRequests, nodeAsker, storeRequests } from '../../requests.ts';
 import { setUnitGuard } from '../../unit-guard.ts';
-import { startJudgingData } from '../init/data-choices.ts';
 import { readSetting, replaceSetting } from '../rehearsal/setting.ts';
 import type { TaskContext } from '../runner/task.ts';
 
@@ -44,9 +43,5 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
       const former = await readSetting(pair);
       return former.ok ? replaceSetting(pair, former.value, { isOn: true }) : former;
     },
-  },
-  data: {
-    effect: 'such data makes the status DEGRADED, until you have chosen for its folder.',
-    turnOn: ({ pair }) => startJudgingData(pair.nodes[0], pair.directories),
   },
 };

@@ -5,7 +5,7 @@ import { installedBuild } from '../../../io/files/installed-build.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { daemonUnit, runProgram } from '../init/systemd.ts';
-import { moveAllTo } from '../rolling/move-all.ts';
+import { moveAllTo, returnToData } from '../rolling/move-all.ts';
 import { awaitReady, movableFrom } from '../rolling/ready.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -80,6 +80,7 @@ export const renewAgentHost = (context: TaskContext, node: string, couldFailOver
     () => vacate(context, node),
     () => restart(context, node, 'restartService'),
     () => awaitReady(context, node),
+    () => returnToData(context, 'pairbeat upgrade'),
     () =>
       awaitStatus(context, node, restartMsMax, (status) => {
         const { reasons } = modelOf(status).verdict;

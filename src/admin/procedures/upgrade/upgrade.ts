@@ -2,13 +2,13 @@
  * `pairbeat upgrade`: gives a pair what a new one has, after the packages are installed. It needs no record and no undo,
  * because each run plans only what is still missing.
  */
+
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { hasSystemd } from '../../../io/agents/unit-drop-in.ts';
 import { installedBuild } from '../../../io/files/installed-build.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
-import { type Feature, featureNames } from '../../../protocol/upgrade.ts';
-import { isDataJudged } from '../../../readiness/data/record.ts';
+import { featureNames } from '../../../protocol/upgrade.ts';
 import { checkReadiness } from '../../readiness.ts';
 import { chooseRequests, nodeAsker } from '../../requests.ts';
 import { planOf } from '../patch/plan.ts';
@@ -17,6 +17,7 @@ import { activitySteps, refuseBesideTask } from '../runner/activity.ts';
 import { type Checked, inOrder, type RunResult, runProcedure } from '../runner/run-procedure.ts';
 import { plainOutcome, type TaskOutcome, type TaskParts } from '../runner/run-task.ts';
 import { checkOnline } from '../runner/wait.ts';
+import { changesFor } from './changes.ts';
 import { featureSteps } from './features.ts';
 import { awaitStatus, renewAgentHost, renewDaemon, upgradeSteps } from './renew.ts';
 
@@ -119,9 +120,8 @@ function clientsText(status: StatusReport, restarts: readonly string[]): { isInt
 
 async function plan(parts: TaskParts, status: StatusReport): Check {
   const { pair } = parts;
-  const { runDir, stateDir } = pair.directories;
-  const features: Feature[] = status.upgrade?.lacks.filter((feature) => feature !== 'data') ?? [];
-  if (!isDataJudged(stateDir)) features.push('data');
+  const { runDir } = pair.directories;
+  const features = status.upgrade?.lacks ?? [];
   const ordered = await planRestarts(parts, status);
   if (!ordered.ok) return ordered;
   const restarts = ordered.value;
@@ -133,7 +133,10 @@ async function plan(parts: TaskParts, status: StatusReport): Check {
   const declined = (['guard', 'health', 'rehearsal'] as const).filter(
     (one) => settings[one]?.isOn === false && !features.includes(one),
   );
-  const stays = declined.map((one) => `You have turned ${featureNames[one]} off, and it stays off.`);
+  const stays = [
+    ...changesFor(status, restarts),
+    ...declined.map((one) => `You have turned ${featureNames[one]} off, and it stays off.`),
+  ];
   const chosen = features.includes('requests') ? await chooseRequests(nodeAsker(runDir), pair.nodes, {}) : success([]);
   if (!chosen.ok) return chosen;
   const { isInterrupting, text } = clientsText(status, restarts);

@@ -44,12 +44,13 @@ export function replicationSentences(resources: readonly ClusterResource[], name
     );
 }
 
-/** Warns of the moves, and asks at a terminal. A script goes on, because it relies on the exit code. */
+/** Warns of the moves, and asks at a terminal. A script goes on, because it relies on the exit code, unless a unit would stop. */
 export async function confirmUnsafeMoves(call: Call, moves: readonly Problem[]): Promise<boolean> {
   const { context } = call;
   for (const move of moves) printWarning(context, describeWithAdvice(move));
   const { dryRun, json } = context.options;
-  if (moves.length === 0 || dryRun || json || context.prompt === undefined || isForced(call)) return true;
+  if (moves.length === 0 || dryRun || isForced(call)) return true;
+  if (json || context.prompt === undefined) return moves.every(({ code }) => code !== 'move-leaves-data');
   return /^y/i.test(await context.prompt('Move it anyway? [y/n] '));
 }
 

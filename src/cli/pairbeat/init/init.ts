@@ -1,5 +1,7 @@
 /** `pairbeat init`: the command line. The work is imported only when it runs, because it loads the daemon's parsers. */
+
 import { type Command, Option } from 'commander';
+import { defaultDirectories } from '../../../protocol/directories.ts';
 import { fail } from '../../common/report.ts';
 import { examplesText } from '../actions.ts';
 import { invocationOf, type Session } from '../session.ts';
@@ -69,7 +71,14 @@ export function addInit(program: Command, session: Session): void {
     for (const signal of endingSignals) process.on(signal, onSignal);
     try {
       if (alone !== undefined) session.finish(await (await import('./one-host.ts')).actOnThisHost(invocation, flags));
-      else session.finish(await (await import('./set-up.ts')).setUp(invocation, peer, flags));
+      else {
+        const [{ setUp }, { askAboutData }] = await Promise.all([
+          import('./set-up.ts'),
+          import('../data-questions.ts'),
+        ]);
+        const code = await setUp(invocation, peer, flags);
+        session.finish(await askAboutData(session, defaultDirectories.runDir, flags, code));
+      }
     } finally {
       for (const signal of endingSignals) process.off(signal, onSignal);
     }

@@ -9,6 +9,7 @@ import { echoProbe } from '../../../admin/local/echo-probe.ts';
 import { awaitService } from '../../../admin/procedures/init/await-service.ts';
 import { openHost, type RemoteHost } from '../../../admin/procedures/init/channel.ts';
 import { connectHere, connectOverSsh } from '../../../admin/procedures/init/connect.ts';
+import { recordAsNew } from '../../../admin/procedures/init/data-choices.ts';
 import { docsNote } from '../../../admin/procedures/init/docs-note.ts';
 import { type Both, clusterPort, type Host } from '../../../admin/procedures/init/host.ts';
 import { awaitJoin } from '../../../admin/procedures/init/pairing.ts';
@@ -137,7 +138,9 @@ function partsOf(call: Call, hosts: Both<Host>): InitParts {
     showPlan: (plan, steps) => (json ? undefined : terminal.out(planText(terminal.columns, plan, steps))),
     confirm: async (text) => flags.yes === true || /^y(es)?$/i.test((await question?.(`${text} [y/N] `)) ?? ''),
     awaitService: () => awaitService(runDir, interrupted),
-    guardUnits: async () => {
+    guardUnits: async (units) => {
+      const recorded = await recordAsNew(runDir, units);
+      if (!recorded.ok) return recorded;
       const [guard, health] = await Promise.all([setUnitGuard(runDir, true), setHealthFailover(runDir, true)]);
       // A stored list, even an empty one, tells `pairbeat upgrade` that the requests were chosen.
       await storeRequests(runDir, []);
@@ -187,6 +190,9 @@ async function addRequests(
 }
 
 async function drill(interrupted: AbortSignal, { invocation, flags, progress, moves }: Call): Promise<Result<unknown>> {
+  const checked = await checkReadiness(runDir);
+  if (checked.ok && checked.value.nodes.some(({ findings }) => findings.some(({ folder }) => folder)))
+    return success(progress('  The drill is left out, because a unit has data on one host only.'));
   const opened = await openDrill(runDir, undefined, drillTimeoutMs);
   if (!opened.ok) return opened;
   const { plan } = opened.value;

@@ -47,7 +47,7 @@ export function addReadiness(program: Command, session: Session): void {
     .option('--always', 'with accept: also accept later changes of the named items, or the loss of their data')
     .addOption(new Option('--undo', 'with accept: report the differences again').conflicts('always'))
     .option('--no-rehearsal', 'do not rehearse the takeover first, although the pair does so by itself')
-    .option('--judge-data', 'from now on, let data that would stay behind make the status DEGRADED, as on a new pair')
+    .addOption(new Option('--judge-data').hideHelp())
     .description('check now whether each node could serve, and compare the hosts; this changes nothing')
     .addHelpText(
       'after',
@@ -74,13 +74,6 @@ async function rehearseIfOn(invocation: Invocation, directories: Directories, is
   if (!rehearsed.ok) warn(invocation, `the last rehearsal counts. ${describeLine(rehearsed.problem)}`);
 }
 
-async function startJudging(directories: Directories): Promise<Result<void>> {
-  const status =
-    process.getuid?.() === 0 ? await ask(directories.runDir, 'status', {}) : failure('procedure-needs-root');
-  const { startJudgingData } = await import('../../../admin/procedures/init/data-choices.ts');
-  return status.ok ? startJudgingData(status.value.node, directories) : status;
-}
-
 async function check(
   invocation: Invocation,
   directories: Directories,
@@ -88,8 +81,7 @@ async function check(
 ): Promise<Result<number>> {
   const { runDir } = directories;
   if (always || undo) return failure('usage', { reason: '--always and --undo belong to "pairbeat readiness accept".' });
-  const judged = judgeData ? await startJudging(directories) : undefined;
-  if (judged?.ok === false) return judged;
+  if (judgeData) warn(invocation, '--judge-data has no effect, because data that would stay behind always counts.');
   await rehearseIfOn(invocation, directories, rehearsal);
   const answer = await checkReadiness(runDir);
   if (!answer.ok) return answer;

@@ -4,6 +4,7 @@ import type { TaskCommand } from './task-command.ts';
 
 interface PatchFlags {
   readonly reboot?: boolean;
+  readonly force?: boolean;
   readonly rehearsal: boolean;
   readonly watch: number;
 }
@@ -27,6 +28,7 @@ export const patch: TaskCommand<PatchFlags> = {
       .argument('[command...]', 'the program and its arguments; it runs as root, without a terminal')
       .option('--reboot', 'reboot each host after the command')
       .option('--no-rehearsal', 'move the services without a rehearsal, and despite its findings')
+      .option('--force', 'stop the units with local data while their host is patched')
       .option('--watch <seconds>', 'move back if a service fails on the patched host in this time', parseSeconds, 20);
   },
   async run(call) {
@@ -35,10 +37,16 @@ export const patch: TaskCommand<PatchFlags> = {
       import('../../../admin/procedures/patch/plan.ts'),
       import('./perform-task.ts'),
     ]);
-    const { reboot, watch, rehearsal } = call.flags;
+    const { reboot, watch, rehearsal, force } = call.flags;
     // A request continues an interrupted run only if it has the same fields, also a run of 1.2.0.
     const skips = rehearsal ? {} : ({ skipsRehearsal: true } as const);
-    const request = { command: call.operands, reboots: reboot === true, watchSeconds: watch, ...skips };
+    const request = {
+      command: call.operands,
+      reboots: reboot === true,
+      watchSeconds: watch,
+      ...skips,
+      ...(force && { isForced: true as const }),
+    };
     return performTask(call, patchTask, () => checkRequest(request));
   },
 };

@@ -1,4 +1,5 @@
 /** Reads the arguments of `pairbeat add service`, `add address` and `remove`, and runs their tasks. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { removeAll } from '../../../admin/procedures/dissolve/remove-all.ts';
@@ -12,6 +13,7 @@ import type { ServiceAddress } from '../../../admin/setup-files.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { isUnitName } from '../../../core/config/parse/resource.ts';
 import { taskRecordName } from '../../../protocol/procedures.ts';
+import { askAboutData } from '../data-questions.ts';
 import { composeFileOf, readServiceAddress } from '../init/request.ts';
 import { performTask, printResult } from './perform-task.ts';
 import type { TaskCall } from './task-command.ts';
@@ -71,8 +73,10 @@ export function readRemovedName(operands: readonly string[]): Result<{ readonly 
     : success({ name });
 }
 
-export const runAddService = (call: TaskCall<ServiceFlags>): Promise<number> =>
-  performTask(call, addService, () => readServiceRequest(call.operands[0], call.flags));
+export async function runAddService(call: TaskCall<ServiceFlags>): Promise<number> {
+  const code = await performTask(call, addService, () => readServiceRequest(call.operands[0], call.flags));
+  return askAboutData(call.session, call.directories.runDir, call.flags, code);
+}
 
 export const runAddAddress = (call: TaskCall<AddressFlags>): Promise<number> =>
   performTask(call, addAddress, () => {

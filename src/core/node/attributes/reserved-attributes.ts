@@ -11,7 +11,7 @@ import { type AttributeChange, scoredResourceOf } from './attributes-state.ts';
 
 const internalNames =
   /^#(uname|id|kind|member|quorum|former-node|node-unfenced|passive-fence-devices|has-witness|has-fence-device)$/;
-const internalPrefixes = /^#(pinned|kept-off|kept-on|no-carrier|host)-/;
+const internalPrefixes = /^#(pinned|kept-off|kept-on|no-carrier|withheld|host)-/;
 
 const reserved = (name: string, source: 'check' | 'failures' | 'pingd' | 'cluster' | 'replication'): Problem =>
   failure('attribute-reserved', { name, source }).problem;

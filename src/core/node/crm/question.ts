@@ -22,6 +22,8 @@
 import { compareText } from '../../base/types.ts';
 import { placementAttributes, placementOn } from '../../health/placement.ts';
 import type { HostAttributes } from '../../health/report.ts';
+import { withheldAttribute } from '../../scheduler/cluster-state/withheld.ts';
+import { hasRecords } from '../attributes/unit-records.ts';
 import { type CrmFailure, type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isKeptAfterRemoval, runsUnconfirmed } from '../groups/maintenance.ts';
@@ -29,6 +31,7 @@ import { type Pins, pinsHere } from '../groups/pins.ts';
 import { isReloading, needsRestart } from '../groups/reload-parameters.ts';
 import { formerAgentNames } from '../groups/renaming/identity.ts';
 import { competingPeerStatement } from '../groups/split-brain.ts';
+import { isWithheldAtPeer, withheldHere } from '../groups/withheld.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { guardianHasStoppedAll, guardianVerdict } from '../ownership/peer-guardian.ts';
@@ -206,7 +209,10 @@ function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNo
     state: stageOf(state) === 'leaving' ? 'leaving' : 'member',
     resources: withResources ? resourcesHere(state) : noResources,
     failures: ownFailures(state, crm),
-    attributes: withSickness(state.attributes.own, state.attributes.hidden, state.attributes.peerHidden),
+    attributes: {
+      ...withSickness(state.attributes.own, state.attributes.hidden, state.attributes.peerHidden),
+      ...withheldOn(state, 'self'),
+    },
     ...formerNamesField(formerAgentNames(state)),
     ...unmanagedField(
       stageOf(state),
@@ -227,6 +233,17 @@ function withSickness(
   const attributes = Object.fromEntries(shown);
   const placement = placementOn(host, other);
   if (placement !== undefined) attributes[placementAttributes[placement.kind]] = placement.cause;
+  return attributes;
+}
+
+function withheldOn(state: NodeState, side: 'self' | 'peer'): CrmNode['attributes'] {
+  const attributes: Record<string, string> = {};
+  for (const group of hasRecords(state.attributes) ? state.groups : []) {
+    const [resource] = (group.wanted ?? group.configuration).resources;
+    const reason =
+      side === 'self' ? withheldHere(state, group, resource) : isWithheldAtPeer(state, group, resource) && 'old-data';
+    if (reason) attributes[withheldAttribute(group.key)] = reason;
+  }
   return attributes;
 }
 
@@ -280,7 +297,10 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
     resources: withResources ? resourcesAtPeer(state) : noResources,
     failures: peerReport === undefined ? [] : peerFailures(state, crm, peerReport.failures),
     attributes: isPeerUp
-      ? withSickness(state.attributes.peer, state.attributes.peerHidden, state.attributes.hidden)
+      ? {
+          ...withSickness(state.attributes.peer, state.attributes.peerHidden, state.attributes.hidden),
+          ...withheldOn(state, 'peer'),
+        }
       : {},
     ...formerNamesField(isPeerUp ? peerReport?.formerNames : undefined),
     ...unmanagedFieldOfPeer(state),

@@ -18,6 +18,7 @@
 
 import { assert } from '../../base/assert.ts';
 import { advance, type MachineAction } from '../../base/machine.ts';
+import { isNonEmpty } from '../../base/non-empty.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { type GroupKey, usPerMs, usPerSecond } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
@@ -34,7 +35,7 @@ import { decodeOwnership } from '../ownership/state-letters.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { countAttempt, endBackOff } from './back-off.ts';
-import { clearLeftOut, finishChange, leaveOut, sameResource } from './change.ts';
+import { clearLeftOut, finishChange, leaveOut, sameResource, setResources } from './change.ts';
 import {
   type AfterStop,
   type GroupChange,
@@ -50,6 +51,7 @@ import { verifyAfterStart } from './network-loss.ts';
 import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
 import { forgetReplicationReports } from './replication-reports.ts';
 import { endStrayAddressAlarms } from './stray-addresses.ts';
+import { startableResources, withheldHere } from './withheld.ts';
 
 /** A group that ran here this recently is started without the check for another user of its address (`isColdStart`). */
 const recentRunUs = 10 * usPerSecond;
@@ -78,6 +80,8 @@ export function startGroup<Event extends keyof PermitOfEvent>(
   // is chosen here, and reset in `resetAfterStop`.
   if (group.ownership === 'stopped') chooseAgentName(state, group);
   if (group.ownership === 'stopped' && event === 'start') forgetReplicationReports(state, group);
+  const startable = group.ownership === 'stopped' ? startableResources(state, group) : [];
+  if (isNonEmpty(startable) && startable.length < group.configuration.resources.length) setResources(group, startable);
   endStrayAddressAlarms(state, group);
   group.evidence = evidence;
   group.decidedUs = state.nowUs;
@@ -404,6 +408,11 @@ function startResource(
   permit: Permit | undefined,
   careful: boolean,
 ): void {
+  // The unit's record may have changed since the permit for its group was issued.
+  if (withheldHere(state, group, group.configuration.resources[at]!)) {
+    group.lastFailure = `the data of ${group.configuration.resources[at]!.written} may be older on this node`;
+    return sendToGroup(state, group, { type: 'failed' });
+  }
   if (group.configuration.roleOf !== undefined) postponeChecks(state, group.configuration.roleOf);
   const operation = { ...operationFor(state, group, at, 'start'), careful };
   group.inFlight = operation;

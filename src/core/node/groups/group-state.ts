@@ -139,6 +139,8 @@ export interface GroupState extends OwnershipRecord {
   adoptedPart?: { readonly dueUs?: Microseconds } | undefined;
   /** This node has had its try during the peer's present sickness. A further failure counts. */
   wasTriedForSickPeer?: true | undefined;
+  /** An administrator has moved the line here, so it does not follow its data to the peer until that has been away. */
+  wasMovedByCommand?: true | undefined;
   /** The delays of retries (back-off.ts). */
   backOff?: { readonly [Action in RetriedAction]?: FailedAttempts | undefined } | undefined;
   /** The time at which the group last left the state `running` on this node. */
@@ -247,6 +249,7 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
     partial: undefined,
     adoptedPart: undefined,
     wasTriedForSickPeer: undefined,
+    wasMovedByCommand: undefined,
     monitor: createMonitor(configuration),
     probe: undefined,
     unmanaged: undefined,

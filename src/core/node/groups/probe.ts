@@ -54,6 +54,7 @@ import { decideVerdict, peerWaitUs } from './probe-verdict.ts';
 import { stopRoleFirst } from './roles.ts';
 import { keepFactsFor } from './start-facts.ts';
 import { type DependencyStatus, dependencyStatus } from './stop-order.ts';
+import { startableResources } from './withheld.ts';
 
 const reprobeIntervalUs = 5 * usPerSecond;
 /**
@@ -242,6 +243,11 @@ function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
   const missing = findMissingDependency(probe, group.configuration.resources);
   if (missing !== undefined) {
     release(state, group, { missing: missing.written });
+    return true;
+  }
+  const hasWithheld = startableResources(state, group).length < group.configuration.resources.length;
+  if (hasWithheld && !isProbedAsUnmanaged(state, group)) {
+    release(state, group);
     return true;
   }
   const event = adoptRunning(state, group, probe);

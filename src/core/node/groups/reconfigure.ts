@@ -78,6 +78,7 @@ import {
   otherGroupAtPeer,
 } from './reservations.ts';
 import { recordIdenticalResources, resourceId } from './resource-lists.ts';
+import { withheldHere } from './withheld.ts';
 
 /** Stores the new settings, and makes their groups the `wanted` ones. Nothing is started or stopped yet. */
 export function reconfigure(state: NodeState, settings: NodeSettings): void {
@@ -305,10 +306,13 @@ function permittedResources(
   group: GroupState,
   wanted: GroupConfiguration,
 ): ResourceConfiguration[] {
+  const { state } = context;
   const permitted: ResourceConfiguration[] = [];
   let hasGap = false;
   let isServiceRemoved = false;
+  const isTrimmed = isHeld(group.ownership) && traitsOf(state).runsGroupsInPart;
   for (const resource of wanted.resources) {
+    if (isTrimmed && withheldHere(state, group, resource)) continue;
     const runs = isActiveAndHeld(group, resource);
     const keepsRunning = runs && (isAddress(resource) || !isServiceRemoved);
     if (isPermitted(context, group, resource) && (!hasGap || keepsRunning))

@@ -12,6 +12,7 @@ import { breaksLeaseTerms } from './lease-terms.ts';
 import { isAgentNameInUse } from './renaming/identity.ts';
 import { createListContext, reservationsOf } from './reservations.ts';
 import { hasItsInstance } from './roles.ts';
+import { awaitsPeerRecords, startableResources } from './withheld.ts';
 
 export function keepFactsFor(state: NodeState, group: GroupState): KeepFacts {
   return {
@@ -31,6 +32,7 @@ export function startFactsFor(state: NodeState, group: GroupState): StartFacts {
     awaitsResources: awaitsResources(state, group),
     lacksInstance: !hasItsInstance(state, group),
     isBackingOff: isBackingOff(state, group, 'start'),
+    isWithheld: awaitsPeerRecords(state, group) || startableResources(state, group).length === 0,
     ...keepFactsFor(state, group),
   };
 }

@@ -6,15 +6,17 @@
 import { readCheckReport, stateAttribute } from '../../checks/report.ts';
 import { isUnfit, shouldLeave, standingOf, troubleText } from '../../checks/standing.ts';
 import { placementOn } from '../../health/placement.ts';
+import { hasRecords } from '../attributes/unit-records.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { dataSideOf } from '../groups/withheld.ts';
 import type { NodeState } from '../state.ts';
 
 export type CheckVerdict =
   | { readonly kind: 'leave'; readonly cause: string }
-  /** `wait`: the peer is unfit for now. `stay`: the group has `preempt=no`. `free`: the checks do not object to a move. */
+  /** `wait`: the peer is unfit for now. `stay`: the group has `preempt=no`, or its data is here. `free`: the checks do not object to a move. */
   | { readonly kind: 'wait' | 'stay' | 'free' };
 
-/** Returns undefined if neither node has checks, and neither host is sick. */
+/** Returns undefined if neither node has checks, neither host is sick, and no unit has a record. */
 export function checkVerdicts(state: NodeState): ((group: GroupState) => CheckVerdict) | undefined {
   const own = readCheckReport(state.attributes.own);
   const theirs = readCheckReport(state.attributes.peer);
@@ -22,12 +24,17 @@ export function checkVerdicts(state: NodeState): ((group: GroupState) => CheckVe
   const sickness = placementOn(hidden, peerHidden);
   if (sickness?.kind === 'leave') return () => ({ kind: 'leave', cause: sickness.cause });
   const isPeerSick = placementOn(peerHidden, hidden) !== undefined;
-  if (own === undefined && theirs === undefined && !isPeerSick) return undefined;
+  if (own === undefined && theirs === undefined && !isPeerSick && !hasRecords(state.attributes)) return undefined;
   // The first keepalives of a peer carry only its plain attributes. They show that its report is still to come.
   const isAwaited =
     theirs === undefined &&
     [...(own?.checks.keys() ?? [])].some((name) => state.attributes.peer.has(stateAttribute(name)));
-  return ({ key }) => {
+  return (line) => {
+    const { key } = line;
+    const dataSide = dataSideOf(state, line);
+    if (dataSide === 'self') return { kind: 'stay' };
+    if (dataSide === 'peer' && !isPeerSick && line.wasMovedByCommand !== true)
+      return { kind: 'leave', cause: `only ${state.options.peer} has its current data` };
     const group = { names: [key], isDefault: true };
     const [here, there] = [standingOf(own, group, true), standingOf(theirs, group, false)];
     // A peer that publishes no checks is not known to be any better.

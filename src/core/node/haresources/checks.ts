@@ -3,12 +3,14 @@
  * auto_failback returns it when the checks of its preferred node pass again. Both are ordinary handovers that the node
  * with the group begins. The peer never takes a group on its own, so a wrong result cannot run one twice.
  */
+
 import { arm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { lacksReply } from '../ping/service-network.ts';
+import { isPeerInStandby } from '../standby-state.ts';
 import { isOwnerOf, type NodeState } from '../state.ts';
 import { isPeerAwaitingUnfencing } from '../storage-access.ts';
 import { isReady, mayStayThere } from './carrier.ts';
@@ -30,6 +32,8 @@ export function settleChecks(state: NodeState): void {
   const returning: string[] = [];
   for (const group of state.groups) {
     const { key } = group;
+    if (group.wasMovedByCommand && (state.peer.presence !== 'up' || isPeerInStandby(state)))
+      group.wasMovedByCommand = undefined;
     if (group.ownership !== 'running') {
       // The group has arrived there, so the last request has not failed.
       if (peerStatementOf(state, group)?.ownership === 'running') pauses.delete(key);

@@ -27,6 +27,7 @@ import { findGroup } from '../groups/find-group.ts';
 import { stopGroup } from '../groups/group-driver.ts';
 import type { GroupState, Handover } from '../groups/group-state.ts';
 import { isHandingOver, isInHandover } from '../groups/handover-phase.ts';
+import { dataSideOf } from '../groups/withheld.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isInTransition, isOffered, type OwnershipState } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
@@ -226,6 +227,8 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
   if (willing && state.handoverPhase.value === 'idle') {
     state.handover = { reason: 'peer', scope, keys, requestId: undefined, startedUs: state.nowUs, moving: false };
     step(state, { type: 'asked' });
+    for (const group of state.groups.filter((one) => dataSideOf(state, one) === 'peer' && keys.includes(one.key)))
+      group.wasMovedByCommand = textOf(event.message, 'pbwhy') === 'standby' || undefined;
     // If the peer gives the groups up for lack of ping nodes or a carrier, this schedules their later failback.
     noteFetched(state, keys);
     recordRequest(state, 'standby', state.options.peer, state.options.self);
@@ -423,7 +426,8 @@ function sendAskResources(state: NodeState, info: 'me' | 'other' | 'no' | 'done'
   const fields = { rsc_hold: handover?.scope ?? 'all', info, pbask: handover?.keys.join(' ') ?? '' };
   // Only a request for the peer's own groups could be mistaken for the failback of an older release.
   const isAmbiguous = info === 'me' && handover?.scope === 'foreign' && !isHeartbeat3Peer(state);
-  const reason = isAmbiguous ? { pbwhy: handover.reason } : {};
+  const leavesData = info === 'me' && state.groups.some((group) => dataSideOf(state, group) === 'self');
+  const reason = handover !== undefined && (isAmbiguous || leavesData) ? { pbwhy: handover.reason } : {};
   state.effects.push({ type: 'send', message: messageOf('ask_resources', { ...fields, ...reason }) });
 }
 

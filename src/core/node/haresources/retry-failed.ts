@@ -3,6 +3,7 @@
  * device was the cause and has returned, or if the peer that runs it has become sick. That only withdraws an offer, so
  * the gate still decides on the start.
  */
+
 import { pauseAfter } from '../../base/back-off.ts';
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
@@ -13,6 +14,7 @@ import type { GroupRetry, GroupState } from '../groups/group-state.ts';
 import { clearMonitorFailures } from '../groups/monitor.ts';
 import { hasDeviceReturned } from '../groups/network-loss.ts';
 import { failedGroupDelays } from '../groups/retry-delay.ts';
+import { dataSideOf } from '../groups/withheld.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isPeerInStandby } from '../standby-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
@@ -35,7 +37,8 @@ export function settleFailedGroup(state: NodeState, group: GroupState): void {
     group.wasTriedForSickPeer = true;
     return forgetFailure(state, group, retry, 'failure-waived');
   }
-  if (peer.presence === 'up' && atPeer !== 'startFailed' && !isPeerInStandby(state)) return;
+  const canPeerServe = atPeer !== 'startFailed' && !isPeerInStandby(state) && dataSideOf(state, group) !== 'self';
+  if (peer.presence === 'up' && canPeerServe) return;
   const dueUs = retry.failedUs + pauseAfter(retry.failures, failedGroupDelays);
   if (state.nowUs >= dueUs) forgetFailure(state, group, retry, 'group-retried');
   else arm(state.timers, `failed group ${group.key}`, dueUs);

@@ -107,6 +107,8 @@ export interface StartFacts extends KeepFacts {
   /** Whether the group is a Promoted role whose instance does not run here under the cluster's control. */
   readonly lacksInstance: boolean;
   readonly isBackingOff: boolean;
+  /** Whether no resource of the group may start on this node, or that is not known yet (groups/withheld.ts). */
+  readonly isWithheld: boolean;
 }
 
 /** Permits the start of a stopped group. For a Promoted role, that is the promotion. */
@@ -114,6 +116,7 @@ export function permitStart(facts: StartFacts): Result<Permit<'start'>> {
   if (facts.awaitsResources) return failure('start-refused-resources-reserved');
   if (facts.lacksInstance) return failure('start-refused-no-instance');
   if (facts.isBackingOff) return failure('start-refused-backing-off');
+  if (facts.isWithheld) return failure('start-refused-withheld');
   return issue(withSharedConditions(evidenceFor(facts.group), facts));
 }
 

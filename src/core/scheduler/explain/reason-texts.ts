@@ -94,6 +94,15 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     advice: 'Check the cable of {by} and the switch port at its other end.',
   },
   check: { cause: '{cause}', advice: 'Repair what the check tests on {by}. Its line is in pairbeat.conf.' },
+  'old-data': {
+    cause: 'its data on {node} may be older',
+    advice: 'Run "pairbeat status" to see which host has the current data, and your choices.',
+  },
+  unprotected: {
+    cause: 'the lost peer of {node} may still run it',
+    advice: 'Make sure that the peer is off, and then run "pairbeat confirm-off".',
+  },
+  data: { cause: 'only {by} has its current data' },
   health: {
     cause: 'the health score of {by} is too low',
     advice: 'Repair what the health attributes of {by} report ("crm_mon -A1").',

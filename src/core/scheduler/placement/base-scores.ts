@@ -13,8 +13,17 @@ import { noCarrierOf } from '../cluster-state/carrier.ts';
 import { checkBanAttribute } from '../cluster-state/checks.ts';
 import { pinReason } from '../cluster-state/pins.ts';
 import { agentPromotionScore } from '../cluster-state/promotion-score.ts';
+import { isWithheldAnywhere, withheldReason } from '../cluster-state/withheld.ts';
 import { append } from '../collections.ts';
-import type { ClusterState, Node, Primitive, Reason, Resource } from '../model.ts';
+import {
+  type ClusterState,
+  type Node,
+  type Placement,
+  type Primitive,
+  type Reason,
+  type Resource,
+  stopped,
+} from '../model.ts';
 import { enclosingClone, primitivesOf, withParents } from '../resource-queries.ts';
 import { haltReason } from './restrictions.ts';
 import { addNodeScores, isEligible, ScoreTable } from './score-table.ts';
@@ -25,13 +34,43 @@ export function collectBaseScores(cluster: ClusterState): ScoreTable {
   const failCounts = failCountsOf(cluster.primitives);
   for (const primitive of cluster.primitives) {
     addStickiness(primitive, table);
-    addFailureBans(primitive, failCounts, table);
+    if (isWithheldAnywhere(primitive, cluster.nodes)) addDataScore(primitive, table);
+    else addFailureBans(primitive, failCounts, table);
     addLockAndCarrierBans(primitive, cluster, table);
     addPinBans(primitive, table);
   }
   for (const resource of cluster.resources) addHealthAndOptIn(resource, cluster, locatedNodes, table);
   for (const primitive of cluster.primitives) addAgentScores(primitive, table);
   return table;
+}
+
+/** It outweighs the usual stickiness and preferences, but not an administrator's move. */
+const dataScore = 100_000;
+
+/** Draws a unit, and so its group, to the node with its data. */
+function addDataScore(primitive: Primitive, table: ScoreTable): void {
+  for (const [nodeIndex, node] of table.nodes.entries())
+    if (!withheldReason(primitive, node)) table.add(primitive, nodeIndex, dataScore, { rule: 'data', by: node.name });
+}
+
+/**
+ * Stops each unit that was placed on a node that withholds it, or on which it has failed too often. A ban would also
+ * stop the later members of its group, or move them although the unit cannot follow.
+ */
+export function withoutWithheld(cluster: ClusterState, placement: Placement): Placement {
+  const withheld = cluster.primitives.filter((primitive) => isWithheldAnywhere(primitive, cluster.nodes));
+  if (withheld.length === 0) return placement;
+  const assignments = new Map(placement.assignments);
+  const [failures, failCounts] = [new ScoreTable(cluster.nodes), failCountsOf(cluster.primitives)];
+  for (const primitive of withheld) {
+    const { node, why: untouchable } = assignments.get(primitive) ?? {};
+    if (node === undefined || untouchable !== undefined) continue;
+    addFailureBans(primitive, failCounts, failures);
+    const hasFailed = !isEligible(failures.totalsOf(primitive)[failures.nodeIndexes.get(node)!]!);
+    const why = withheldReason(primitive, node) ?? (hasFailed ? failures.lastBan(primitive) : undefined);
+    if (why !== undefined) assignments.set(primitive, { role: stopped, why, isSkipped: true });
+  }
+  return { ...placement, assignments };
 }
 
 type NodesByResource = ReadonlyMap<Resource, readonly Node[]>;

@@ -16,10 +16,15 @@ export function addGroupOrder(graph: GraphBuilder, group: Group): void {
   if (!group.ordered) return;
   const why: Reason = { rule: 'group', by: group.id };
   let previous: Lifecycle | undefined;
+  let previousStarting: Lifecycle | undefined;
   for (const member of group.members) {
     const lifecycle = graph.lifecycles.get(member) as Lifecycle;
-    if (previous !== undefined) addMemberOrder(graph, lifecycle, previous, why);
+    if (previousStarting !== undefined) addMemberOrder(graph, lifecycle, previousStarting, why);
+    // A skipped member keeps only its place in the order of the stops.
+    if (previous !== previousStarting)
+      for (const stop of previous?.stops ?? []) addDependencyOnEach(graph, stop, 'requires', lifecycle.stops, why);
     previous = lifecycle;
+    if (graph.placement.assignments.get(member)?.isSkipped !== true) previousStarting = lifecycle;
   }
 }
 

@@ -1,6 +1,6 @@
 /** The twin of the shell script `Recorder`, in memory and on fake timers. A change to one needs the same change to the other. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { AgentCommand, AgentProcess, ProcessResult } from '../../../../src/io/process/agent-process.ts';
 import type { Fault } from '../story.ts';
 import type { Vary } from './pace.ts';
@@ -48,13 +48,21 @@ export function runRecorder(machine: RecorderMachine, command: AgentCommand): Ag
   const run = async (): Promise<void> => {
     await sleep(spawnMs);
     if (command.args[0] === 'meta-data') return exit(0, metadata);
-    const code = await record(machine, command, () => sleep(callMs));
+    const isScript = command.file.includes('/init.d/');
+    const code = await record(machine, isScript ? asAgentCall(command) : command, () => sleep(callMs));
     if (code === 'hang') machine.after(timeoutAtMs - Date.now(), kill);
-    else exit(code);
+    else exit(isScript && code === 7 ? 3 : code, isScript ? (code === 0 ? 'running' : 'stopped') : '');
   };
   void run();
   return { ended, kill };
 }
+
+/** An init script is recorded like a resource of its name. */
+const asAgentCall = (command: AgentCommand): AgentCommand => ({
+  ...command,
+  args: command.args.map((action) => (action === 'status' ? 'monitor' : action)),
+  environment: { ...command.environment, OCF_RESOURCE_INSTANCE: basename(command.file) },
+});
 
 async function record(
   machine: RecorderMachine,

@@ -35,6 +35,7 @@ import { membershipReport } from '../../../../src/daemon/status/membership-repor
 import { buildStatus, configurationReport } from '../../../../src/daemon/status/status-report.ts';
 import { TroubleWatch } from '../../../../src/daemon/status/trouble-watch.ts';
 import { statusLine } from '../../../../src/daemon/supervision/status-line.ts';
+import { UnitRecords } from '../../../../src/daemon/units/unit-records.ts';
 import { initialHostSettings } from '../../../../src/io/agents/host-settings.ts';
 import { PendingAttributes } from '../../../../src/io/files/pending-attributes.ts';
 import { describeLine } from '../../../../src/messages/catalogue.ts';
@@ -105,6 +106,7 @@ export class Service {
   statusLine = (): string => '';
   /** A virtual machine has no units to check, so a test gives the results. */
   readiness: StatusReport['readiness'];
+  observe: UnitRecords['observe'] = () => undefined;
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -200,6 +202,7 @@ export class Service {
       ...initialHostSettings,
       ...tuningFor('agentHost', configuration.tuning),
       ocfRoot,
+      initDir: join(ocfRoot, 'init.d'),
       ...(configuration.watchdog === undefined ? {} : { watchdog }),
       environment: { PAIRBEAT_RUN_DIR: runDir, HA_LOGFACILITY: 'daemon' },
       ...(crm === undefined ? {} : { calls: crm.calls }),
@@ -208,9 +211,15 @@ export class Service {
     const ignored = (): void => undefined;
     const send = (alert: Alert): void => void this.alerts.push(alert);
     const activity = new Activity();
-    const afterStep = (): void => void (activity.afterStep(engine) && crm?.afterStep());
+    const afterStep = (): void => {
+      if (!activity.afterStep(engine)) return;
+      unitRecords.afterStep();
+      crm?.afterStep();
+    };
     const journal = { event: ignored, effect: ignored, milestone: ignored, settled: afterStep };
     const channel: PeerChannel = new PeerChannel({ engine, clock, driver: () => driver });
+    const unitRecords = new UnitRecords({ node: () => engine.node, channel, activity, disk: this.#disk('units') });
+    this.observe = (observations) => unitRecords.observe(observations);
     const failures = new EarlierFailures({
       ...{ engine, channel, activity, log, nowUs },
       driver: () => driver,
@@ -274,7 +283,7 @@ export class Service {
     this.node = engine.node;
     this.coordinator = () => engine.node.crm?.coordinator;
     this.#close = () => {
-      for (const part of [driver, network, crm, watch, hostWatch]) part?.close();
+      for (const part of [driver, network, crm, watch, hostWatch, unitRecords]) part?.close();
     };
 
     // Reloads, keys, link tests and the node list are left out of these two.
@@ -301,7 +310,7 @@ export class Service {
       });
     this.statusLine = () => statusLine(status());
     const handle = createControlHandler({
-      ...{ driver, nowMs, self: name, peer, status, failures },
+      ...{ driver, nowMs, self: name, peer, status, failures, unitRecords },
       whenStatusIsCurrent: () => crm?.whenOutlookIsCurrent(),
       standbyRefusal: () => standbyRefusal(engine),
       healthFailover: hostWatch.setting,
@@ -345,7 +354,9 @@ export class Service {
         watchdogView = view;
       },
     });
+    await unitRecords.load();
     driver.boot(hello, { ...records, firstStart });
+    unitRecords.begin();
     events.begin();
     crm?.connect({ driver, channel, host, live, engine, activity });
     watch.begin();

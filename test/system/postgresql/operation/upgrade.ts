@@ -87,8 +87,7 @@ export function releaseUpgradeStory(site: Site): Story {
       await prepareHosts(site);
       await removeDropIns(site);
       // `pairbeat init` does this for a pair without a unit.
-      for (const words of [['guard-units'], ['health-failover'], ['readiness', '--judge-data']])
-        await node1.run(['pairbeat', ...words]);
+      for (const words of [['guard-units'], ['health-failover']]) await node1.run(['pairbeat', ...words]);
       database = await addDatabase(site);
       await assertNewPairHas(site, upgraded);
     },

@@ -60,7 +60,7 @@ it('warns of a repeated option only if it takes one value', async () => {
   // Together with other options, --undo ends the command before it does anything.
   const line = 'init --undo --service a --service b --witness qnetd c --deadtime 2 --deadtime 3';
   await runProgram(line.split(' '), terminal, (program, finish) =>
-    addInit(program, { terminal, finish, services: {} as Session['services'] }),
+    addInit(program, { terminal, finish, run: async () => 0, services: {} as Session['services'] }),
   );
   expect(errors.match(/--\w+(?= is given more)/g)).toEqual(['--deadtime']);
 });

@@ -49,12 +49,6 @@ it('has no note while the peer runs Heartbeat', () => {
   expect(report({}, {}, inputsWith(false), { product: 'heartbeat' }).note).toBeUndefined();
 });
 
-it('lists data that would stay behind only while that is a note', () => {
-  const lacksWith = (level: string) =>
-    report(chosenOff, {}, { ...inputsWith(true), readiness: [{ findings: [{ level, folder: '/srv' }] }] }).lacks;
-  expect([lacksWith('note'), lacksWith('warning')]).toEqual([['data'], []]);
-});
-
 it('counts an instance manager of release 1.1.0 that has outlived its agent host', () => {
   expect(report({ [messageAttribute('db')]: '{}' }, {}, inputsWith(true)).outdated).toEqual(['node1']);
 });

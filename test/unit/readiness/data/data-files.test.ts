@@ -15,6 +15,13 @@ it.each([
   '/srv/blog/catalog/templates/page.html',
   '/opt/notes/db.sqlite3-wal',
   '/var/lib/docker/volumes/wiki_db/_data/',
+  '/var/lib/cachet/uploads/logo.png',
+  '/var/lib/redis-cache/nodes.conf',
+  '/var/lib/temp/readings.csv',
+  '/var/cache/shop/orders.sqlite',
+  '/opt/kafka/logs/orders-0/00000000000000000000.log',
+  '/opt/kafka/logs/orders-0/leader-epoch-checkpoint',
+  '/srv/ledger/000003.log',
 ])('counts %s as data', (file) => expect(isData(file)).toBe(true));
 
 it.each([
@@ -26,6 +33,9 @@ it.each([
   '/data/nginx/proxy_cache/c/29/b7f5',
   '/srv/shop/__pycache__/app.cpython-313.pyc',
   '/var/lib/nginx/proxy_temp/1/0000000001',
+  '/var/lib/php/sessions/sess_4711',
+  '/opt/shop/logs/20270103.log',
+  '/var/lib/postfix/smtp_scache.db',
   '/tmp/upload',
   '/run/shop/state',
   '/var/lib/shop/shop.pid',

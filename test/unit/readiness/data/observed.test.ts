@@ -7,6 +7,7 @@ import type { CheckContext } from '../../../../src/readiness/check.ts';
 import { dataCheck } from '../../../../src/readiness/data/check.ts';
 import { staysMounted } from '../../../../src/readiness/data/choices.ts';
 import { type ClosedFile, ClosedFiles } from '../../../../src/readiness/data/closed-files.ts';
+import { isData } from '../../../../src/readiness/data/data-files.ts';
 import { presentData } from '../../../../src/readiness/data/present-data.ts';
 import { call } from '../../../../src/readiness/sandbox/calls.ts';
 import { parseProperties } from '../../../../src/readiness/unit-properties.ts';
@@ -58,7 +59,7 @@ describe('the check of the data', () => {
   async function check(closed: ClosedFile[], more: Partial<CheckContext> = {}, acceptance?: Acceptance) {
     const services = [{ ...serviceOf(`MainPID=${process.pid}`), isActive: true }];
     const directories = { haDir: stateDir, stateDir, runDir: stateDir };
-    const context = contextOf([], { services, directories, fromPeer: 'judged', ...more });
+    const context = contextOf([], { services, directories, ...more });
     return said(await dataCheck(acceptance, { observe() {}, take: () => closed }).run(context));
   }
   const upload = (unit: string | undefined): ClosedFile => ({
@@ -118,10 +119,10 @@ describe('the check of the data', () => {
     expect(text.match(/(?<=keeps data in )[^,]+/g)).toEqual(['/var/lib']);
   });
 
-  it('keeps a finding on a passive host, until its folder is deleted', async () => {
+  it('keeps a finding until the unit runs without its folder, whose disk may only be missing', async () => {
     await check([upload('shop.service')]);
-    expect(await check([], { services: [serviceOf()] })).toContain(`${folder}/uploads`);
     fs.rmSync(`${folder}/uploads`, { recursive: true });
+    expect(await check([], { services: [serviceOf()] })).toContain(`${folder}/uploads`);
     expect(await check([])).toBe('');
   });
 
@@ -158,10 +159,17 @@ describe('the check of the data', () => {
     expect(await check([upload('backup.service'), upload(undefined)])).toBe('');
   });
 
-  it('gives an upgraded pair a note, until either host judges the data', async () => {
-    expect(await check([upload('shop.service')], { fromPeer: undefined })).toMatch(/^note: .*--judge-data/);
-    await check([]);
-    expect(await check([], { fromPeer: undefined })).toMatch(/^warning: /);
+  it('counts a declared state folder while it is empty, and not while it holds only a cache', () => {
+    const properties = parseProperties(`Id=shop.service\nStateDirectory=../..${folder}/state`);
+    fs.mkdirSync(`${folder}/state`);
+    expect(presentData(properties, () => true)).toHaveLength(1);
+    put(`${folder}/state/cache/page`, '');
+    expect(presentData(properties, () => true)).toEqual([]);
+  });
+
+  it('counts an SQLite file whatever its name and folder', () => {
+    const kinds = ['SQLite format 3\0', '<html>'].map((text) => isData(put(`${folder}/cache/store`, text)));
+    expect(kinds).toEqual([true, false]);
   });
 });
 

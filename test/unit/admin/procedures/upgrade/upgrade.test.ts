@@ -16,7 +16,7 @@ const newWorld = () => ({
   hosts: { node1: newHost(), node2: newHost() } as Record<string, ReturnType<typeof newHost>>,
   active: 'node1',
   lacks: ['guard', 'health', 'requests'],
-  isJudged: false,
+  data: undefined as { node: string; folder: string } | undefined,
   isGuardOn: false,
   isKeyWeak: false,
   autoFailback: 'off',
@@ -36,12 +36,10 @@ function happen(event: string, effect: () => unknown): Result<unknown> {
 const turnOn = (feature: string) => happen(feature, () => (world.lacks = world.lacks.filter((one) => one !== feature)));
 
 vi.mock('../../../../../src/io/files/installed-build.ts', () => ({ installedBuild: () => 'new' }));
-vi.mock('../../../../../src/readiness/data/record.ts', () => ({
-  isDataJudged: () => world.isJudged,
-  judgeData: () => happen('data', () => (world.isJudged = true)),
-}));
 vi.mock('../../../../../src/admin/procedures/rolling/move-all.ts', () => ({
   moveAllTo: async (_: unknown, node: string) => happen(`move ${node}`, () => (world.active = node)),
+  returnToData: async () =>
+    success(world.data && happen(`return ${world.data.node}`, () => (world.active = world.data!.node))),
 }));
 vi.mock('../../../../../src/client/connection.ts', () => ({
   async ask(_: string, verb: string, input: { node?: string; requests?: unknown }) {
@@ -60,6 +58,7 @@ function status() {
   const web = {
     ...{ id: 'web', key: 'web', agent: 'systemd:web', shouldRun: true, managed: true, servingOn: [active] },
     on: { node1: stateOn('node1'), node2: stateOn('node2') },
+    data: world.data,
     survivesLossOf: { node1: { answer: unready ? 'no' : 'yes', reason: unready } },
   };
   const reasons = unready ? [{ state: 'degraded', code: 'survival-node-trouble', text: unready }] : [];
@@ -108,7 +107,7 @@ function run(changes: Partial<TaskParts> = {}) {
   } as unknown as TaskParts);
 }
 
-const features = ['guard', 'health', 'requests', 'data'];
+const features = ['guard', 'health', 'requests'];
 const whole = ['restart node2', 'move node2', 'restart node1', ...features];
 const renew = (...nodes: string[]) => nodes.map((node) => (world.hosts[node]!.agentHost = 'new'));
 
@@ -121,6 +120,13 @@ it('renews the passive host, moves once, turns the features on, and then has not
   expect(world.plan).toMatch(/web.service is to be monitored with http.*Clients are interrupted/s);
   expect(await run()).toMatchObject({ value: { outcome: 'unchanged' } });
   expect(world.log).toEqual(whole);
+});
+
+it('says that a unit with local data no longer fails over, and returns its group to it', async () => {
+  world.data = { node: 'node1', folder: '/var/lib/web' };
+  await run();
+  expect(world.plan).toMatch(/web no longer fails over.*\/var\/lib\/web. It is stopped while node1 restarts/);
+  expect(world.log.slice(world.log.indexOf('restart node1'))).toContain('return node1');
 });
 
 it('moves nothing if only the passive host is outdated', async () => {

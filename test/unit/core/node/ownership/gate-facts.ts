@@ -38,6 +38,12 @@ export function facts(
 }
 
 export function startFacts(changes: Partial<StartFacts>): StartFacts {
-  const conditions = { awaitsResources: false, lacksInstance: false, isBackingOff: false, isCutOff: false };
+  const conditions = {
+    awaitsResources: false,
+    lacksInstance: false,
+    isBackingOff: false,
+    isWithheld: false,
+    isCutOff: false,
+  };
   return { group: facts(), heldAtVersion: 0, exclusiveRoles: [], breaksLeaseTerms: false, ...conditions, ...changes };
 }
