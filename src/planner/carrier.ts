@@ -9,7 +9,7 @@
  */
 
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
-import { isWithheldAnywhere } from '../core/scheduler/cluster-state/withheld.ts';
+import { mayBeSkipped } from '../core/scheduler/cluster-state/withheld.ts';
 import { outcomeOf } from '../core/scheduler/explain/outcome.ts';
 import type { Decision } from '../core/scheduler/model.ts';
 import { isPromotedNow } from '../core/scheduler/resource-queries.ts';
@@ -90,9 +90,7 @@ function withoutNeedlessMoves<Kind extends Ban>(
 function runsAsMuch(decision: Decision, other: Decision, mayLeaveData = false): boolean {
   const counts = runningCounts(decision);
   const { primitives, nodes } = decision.cluster;
-  const staying = mayLeaveData
-    ? primitives.filter((one) => isWithheldAnywhere(one, nodes)).map(({ name }) => name)
-    : [];
+  const staying = mayLeaveData ? primitives.filter((one) => mayBeSkipped(one, nodes)).map(({ name }) => name) : [];
   return [...runningCounts(other)].every(([key, count]) => (counts.get(key) ?? 0) >= count || staying.includes(key));
 }
 

@@ -60,10 +60,11 @@ export function prepareConfiguration(
   const isInMaintenance = options.maintenance || maintenanceNodes.includes(node);
 
   const { fencing, leftOut: unusableDevices } = prepareFencing(cibReader, cluster, node);
+  const awaitsFencing = !options.fencing && fencingWhenReadyOf(upgraded).fencingWhenReady !== undefined;
   const { resources, calls, managedKeys, leftOut } = prepareResources(
     cibReader,
     cluster,
-    { name: node, isInMaintenance },
+    { name: node, isInMaintenance, awaitsFencing },
     environment,
   );
 
@@ -81,9 +82,7 @@ export function prepareConfiguration(
       resources,
       defaultTimeoutMs,
       requiresFencing: options.fencing,
-      ...(options.fencing || fencingWhenReadyOf(upgraded).fencingWhenReady === undefined
-        ? {}
-        : { awaitsFencing: true }),
+      ...(awaitsFencing && { awaitsFencing }),
       isStartFailureFatal: parseBoolean(properties.get('start-failure-is-fatal')) ?? true,
       stopOrder: stopRulesOf(cluster, resources),
       noQuorumPolicy: options.noQuorumPolicy,

@@ -9,6 +9,7 @@
  * an entry that may run on both nodes.
  */
 
+import { writesSharedData } from '../core/agent-kit/traits.ts';
 import { compareText } from '../core/base/types.ts';
 import { isForScheduler } from '../core/cib/limits/expanded-size.ts';
 import type { Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
@@ -41,6 +42,7 @@ export interface PreparedResources {
 export interface LocalNode {
   readonly name: string;
   readonly isInMaintenance: boolean;
+  readonly awaitsFencing: boolean;
 }
 
 interface Context {
@@ -176,6 +178,7 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
     id,
     ...common,
     ...(targetRole === 'stopped' ? { isDisabled: true } : {}),
+    ...(node.awaitsFencing && !instance && writesSharedData(agent, parameters, false) && { awaitsProtection: true }),
     // If the resource is an IP address, these fields describe it to the daemon, which does not see the parameters.
     ...addressFieldsOf(agent, parameters, instance),
     ...(instance?.isShared === true ? { isShared: true } : {}),

@@ -52,6 +52,22 @@ export function traitsOf(agent: Agent): AgentTraits {
   return table.get(name) ?? table.get(name.slice(name.lastIndexOf(':') + 1).toLowerCase()) ?? {};
 }
 
+/**
+ * Returns whether a primitive writes data that running on both nodes would corrupt. The answer is a guess from the
+ * agent's name and parameters. A file system does not count if it is cloned or read-only, or of a type that both nodes
+ * may mount at once, such as NFS.
+ */
+export const writesSharedData = (
+  agent: Agent,
+  params: Readonly<Record<string, string | undefined>>,
+  isCloned: boolean,
+): boolean =>
+  traitsOf(agent).holdsData === true &&
+  (traitsOf(agent) !== table.get('filesystem') ||
+    (!isCloned &&
+      !/^(nfs4?|cifs|tmpfs|glusterfs|ceph|ocfs2|gfs2|bind|none)$/i.test(params['fstype'] ?? '') &&
+      !/(^|,)ro(,|$)/.test(params['options'] ?? '')));
+
 /** A unit or another provider's agent shows only by its name that it sets up a block or network device. */
 export const mayCreateDevice = (agent: string): boolean =>
   traitsOf(agent).replication === 'drbd' ||

@@ -49,6 +49,8 @@ export interface CrmResource {
   readonly isUnmanaged?: true;
   /** It is unmanaged because of the meta attribute `maintenance`, which takes another command to end. */
   readonly isInMaintenance?: true;
+  /** Present if two copies would corrupt its data, and no administrator has chosen to go without fencing. */
+  readonly awaitsProtection?: true;
   /** Present if `target-role` keeps the resource stopped, or for a role keeps the instance unpromoted. */
   readonly isDisabled?: true;
   readonly startTimeoutMs: number;

@@ -16,7 +16,7 @@ function entryOf(node: NodeState, { key, id }: ListedResource) {
 export function withRecord(node: NodeState, listed: ListedResource): ListedResource {
   const entry = entryOf(node, listed);
   const { data, takeover } = (entry && recordFor(...entry)) ?? {};
-  if (entry === undefined || (data === undefined && takeover !== 'waits')) return listed;
+  if (entry === undefined || (data === undefined && takeover !== 'waits' && !withheldHere(...entry))) return listed;
   const { self, peer, uuid } = node.options;
   // A peer that this daemon has never heard has no known UUID.
   const isAtPeer = data?.node !== self && [undefined, '', data?.uuid].includes(node.peer.uuid);
@@ -63,7 +63,7 @@ export function withheldOutages(node: NodeState, resources: readonly ListedResou
   const problemOf = (listed: ListedResource): Problem | undefined => {
     const { id: resource, data, key, group } = listed;
     if (data === undefined) {
-      const entry = listed.awaitsProtection && entryOf(node, listed);
+      const entry = entryOf(node, listed);
       return entry && withheldHere(...entry)
         ? { code: 'unit-awaits-protection', fields: { resource, peer } }
         : undefined;

@@ -22,7 +22,7 @@ const regenerated = /^\/var\/(lib\/(postfix\/|unbound\/root\.key|varnish\/|(chro
 /** A service's own folder may have any name. */
 const ownFolder = /^\/var\/(lib(\/private)?|spool)\/[^/]+(?=\/)/;
 /** A folder of logs counts only for the files directly in it, because Kafka keeps its topics below one. */
-const dispensableFolder = /\/([^/]*[._-])?(caches?|te?mp|sessions?)\/|\/logs?\/[^/]*$/i;
+const dispensableFolder = /\/([^/]*[._-])?((py)?caches?([._-][^/]*)?|te?mp|sessions?)\/|\/logs?\/[^/]*$/i;
 const dispensableFile = /[._-](log[.-][^/]*|pid|lo?ck|te?mp|swp|cache)$|\/(lock|pid)$/i;
 /** Kafka, LevelDB and RocksDB give their write-ahead logs only a number. */
 const databaseFile = /\.(sqlite3?|db3?|rdb|aof|[lmt]db|ibd|wal)(-wal)?$|\/(?!20\d{6}\.)\d{6,}\.log$/i;

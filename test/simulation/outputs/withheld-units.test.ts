@@ -248,3 +248,28 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     );
   });
 });
+
+it('mounts no shared disk on silence while the pair of init awaits its protection', { timeout: 120_000 }, () => {
+  const texts = { timing: 'keepalive 1\ndeadtime 5\ninitdead 10\ncrm respawn', haresources: '', autoFailback: 'off' };
+  return withVirtualPair(texts, async (pair) => {
+    const { ocfRoot, runDir } = pair.machines.node1;
+    writeFileSync(join(ocfRoot, 'resource.d/test/Filesystem'), '', { mode: 0o755 });
+    await pair.start(...nodeNames);
+    await pair.pass(3000);
+    const configuration = [
+      'property stonith-enabled=false',
+      'property pairbeat-init: enable-fencing-when-ready=true',
+      ...['front', 'web'].map((id) => `primitive ${id} ocf:test:Recorder`),
+      'primitive store ocf:test:Filesystem',
+      'group service front store web',
+      'location home service 1: node1',
+    ];
+    writeFileSync(join(runDir, 'start.crm'), `${configuration.join('\n')}\n`);
+    await crm(pair, 'node1', ['-F', 'configure', 'load', 'update', join(runDir, 'start.crm')]);
+    expect(await placesAfter(pair, 15)).toBe(atHome);
+    pair.cutPower('node1');
+    expect(await placesAfter(pair, 30)).toBe('node1: ; node2: front');
+    await must(pair, 'node2', 'confirm-off', 'node1', '--yes');
+    expect(await placesAfter(pair, 15)).toBe('node1: ; node2: front store web');
+  });
+});

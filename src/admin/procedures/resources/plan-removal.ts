@@ -103,7 +103,7 @@ function fateOf(situation: Situation, resource: ClusterResource, ids: readonly s
   // systemd and the cluster would each run the unit, perhaps on different hosts.
   if (twin !== undefined) return failure('remove-still-referenced', { reason: `${twin.id} also runs ${unit}.` });
   const needed = prerequisitesOf(cib, id).flatMap((other) => stateOf(cluster, other) ?? []);
-  const active = node ?? needed.flatMap(({ servingOn }) => servingOn)[0];
+  const active = node ?? resource.data?.node ?? needed.flatMap(({ servingOn }) => servingOn)[0];
   const isKeptVolume = ({ agent, servingOn }: ClusterResource): boolean =>
     traitsOf(agent).feature === 'volume' && servingOn[0] === active && resource.clone === undefined;
   // A mount unit or volume that is removed too stays mounted.

@@ -6,7 +6,7 @@
  */
 
 import { pairNodesOf } from '../../../admin/nodes.ts';
-import { traitsOf } from '../../../core/agent-kit/traits.ts';
+import { writesSharedData } from '../../../core/agent-kit/traits.ts';
 import type {
   Cib,
   Clone,
@@ -137,14 +137,5 @@ function operationsOf({ operations }: Primitive, template: Template | undefined)
 
 export const isFenceDevice = ({ class: agentClass }: CheckedPrimitive): boolean => agentClass === 'stonith';
 
-/**
- * Returns whether the primitive writes data that running on both nodes would corrupt. The answer is a guess from the
- * agent's name and parameters. A file system does not count if it is cloned or read-only, or of a type that both nodes
- * may mount at once, such as NFS.
- */
-export const holdsData = ({ agent, type, params, clone }: CheckedPrimitive): boolean =>
-  traitsOf(agent).holdsData === true &&
-  (type !== 'Filesystem' ||
-    (clone === undefined &&
-      !/^(nfs4?|cifs|tmpfs|glusterfs|ceph|ocfs2|gfs2|bind|none)$/i.test(params['fstype'] ?? '') &&
-      !/(^|,)ro(,|$)/.test(params['options'] ?? '')));
+export const holdsData = ({ agent, params, clone }: CheckedPrimitive): boolean =>
+  writesSharedData(agent, params, clone !== undefined);

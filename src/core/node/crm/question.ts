@@ -238,7 +238,7 @@ function withSickness(
 
 function withheldOn(state: NodeState, side: 'self' | 'peer'): CrmNode['attributes'] {
   const attributes: Record<string, string> = {};
-  for (const group of hasRecords(state.attributes) ? state.groups : []) {
+  for (const group of hasRecords(state.attributes) || state.options.crm?.awaitsFencing ? state.groups : []) {
     const [resource] = (group.wanted ?? group.configuration).resources;
     const reason =
       side === 'self' ? withheldHere(state, group, resource) : isWithheldAtPeer(state, group, resource) && 'old-data';

@@ -2,8 +2,10 @@
  * Decides which units must not start on a node, although the peer does not run them. The rest of their group runs
  * without them. The gate enforces this, and the scheduler and the rules of haresources mode plan with it.
  */
+import { traitsOf } from '../../agent-kit/traits.ts';
 import { usPerMs } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
+import { crmResource } from '../../config/crm-configuration.ts';
 import { unitOfResource } from '../../config/resources/units.ts';
 import { hasRecords, recordOf, type UnitRecord } from '../attributes/unit-records.ts';
 import { factsFor } from '../ownership/facts.ts';
@@ -20,6 +22,7 @@ export function recordFor(
   group: GroupState,
   resource: ResourceConfiguration,
 ): UnitRecord | undefined {
+  if (crmResource(state.options.crm, group.key)?.awaitsProtection) return { serial: 0, takeover: 'waits' };
   const unit = group.isShared || !hasRecords(state.attributes) ? undefined : unitOfResource(resource);
   return unit === undefined ? undefined : recordOf(state.attributes, unit);
 }
@@ -29,6 +32,20 @@ export function withheldHere(
   group: GroupState,
   resource: ResourceConfiguration,
 ): WithheldReason | undefined {
+  const line = hasRecords(state.attributes) ? (group.wanted?.resources ?? []) : [];
+  const before = line.slice(
+    0,
+    Math.max(
+      0,
+      line.findIndex(({ written }) => written === resource.written),
+    ),
+  );
+  // Without its file system, a service would use the files below the mount point.
+  const mounts = before.filter((one) => traitsOf(unitOfResource(one) ?? '').storage !== undefined);
+  return [...mounts, resource].map((one) => ownReason(state, group, one)).find(Boolean);
+}
+
+function ownReason(state: NodeState, group: GroupState, resource: ResourceConfiguration): WithheldReason | undefined {
   const { data, takeover } = recordFor(state, group, resource) ?? {};
   if (data !== undefined) return data.uuid === state.options.uuid ? undefined : 'old-data';
   if (takeover !== 'waits' || state.peer.presence === 'up' || ranHereLast(state, group, resource)) return undefined;

@@ -13,7 +13,7 @@ import { noCarrierOf } from '../cluster-state/carrier.ts';
 import { checkBanAttribute } from '../cluster-state/checks.ts';
 import { pinReason } from '../cluster-state/pins.ts';
 import { agentPromotionScore } from '../cluster-state/promotion-score.ts';
-import { isWithheldAnywhere, withheldReason } from '../cluster-state/withheld.ts';
+import { mayBeSkipped, withheldReason } from '../cluster-state/withheld.ts';
 import { append } from '../collections.ts';
 import {
   type ClusterState,
@@ -34,7 +34,7 @@ export function collectBaseScores(cluster: ClusterState): ScoreTable {
   const failCounts = failCountsOf(cluster.primitives);
   for (const primitive of cluster.primitives) {
     addStickiness(primitive, table);
-    if (isWithheldAnywhere(primitive, cluster.nodes)) addDataScore(primitive, table);
+    if (mayBeSkipped(primitive, cluster.nodes)) addDataScore(primitive, table);
     else addFailureBans(primitive, failCounts, table);
     addLockAndCarrierBans(primitive, cluster, table);
     addPinBans(primitive, table);
@@ -58,7 +58,7 @@ function addDataScore(primitive: Primitive, table: ScoreTable): void {
  * stop the later members of its group, or move them although the unit cannot follow.
  */
 export function withoutWithheld(cluster: ClusterState, placement: Placement): Placement {
-  const withheld = cluster.primitives.filter((primitive) => isWithheldAnywhere(primitive, cluster.nodes));
+  const withheld = cluster.primitives.filter((primitive) => mayBeSkipped(primitive, cluster.nodes));
   if (withheld.length === 0) return placement;
   const assignments = new Map(placement.assignments);
   const [failures, failCounts] = [new ScoreTable(cluster.nodes), failCountsOf(cluster.primitives)];
@@ -110,6 +110,8 @@ function addLockAndCarrierBans(primitive: Primitive, cluster: ClusterState, tabl
     // `avoided`: the address's network device has lost its carrier there, and another node can take the address.
     if (noCarrierOf(primitive, node) === 'avoided' && primitive.options.unmanaged === undefined)
       table.ban(primitive, nodeIndex, { rule: 'no-carrier', by: node.name });
+    const withheld = withheldReason(primitive, node);
+    if (withheld !== undefined && !mayBeSkipped(primitive, cluster.nodes)) table.ban(primitive, nodeIndex, withheld);
     const cause = node.attributes.get(checkBanAttribute(primitive.id));
     if (cause !== undefined && primitive.options.unmanaged === undefined && !isHoldOverruled(cluster, node, cause))
       table.ban(primitive, nodeIndex, { rule: 'check', by: node.name, fields: { cause } });
