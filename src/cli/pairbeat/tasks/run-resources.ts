@@ -11,7 +11,7 @@ import { unquoted } from '../../../admin/procedures/settings/pasted.ts';
 import { checkUrl } from '../../../admin/requests.ts';
 import type { ServiceAddress } from '../../../admin/setup-files.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { isUnitName } from '../../../core/config/parse/resource.ts';
+import { isUnitName } from '../../../core/config/resources/units.ts';
 import { taskRecordName } from '../../../protocol/procedures.ts';
 import { askAboutData } from '../data-questions.ts';
 import { composeFileOf, readServiceAddress } from '../init/request.ts';

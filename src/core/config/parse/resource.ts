@@ -12,6 +12,7 @@ import type { Reporter } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { addressTypes } from '../resources/address-types.ts';
 import { clusterAddressType, readClusterAddress } from '../resources/cluster-address.ts';
+import { isUnitName } from '../resources/units.ts';
 import type { Word } from '../syntax/lexer.ts';
 import { nearestWord } from '../syntax/nearest.ts';
 import { isIPv4Address } from '../syntax/values.ts';
@@ -84,12 +85,6 @@ function checkUnit(word: Word, args: readonly string[], host: HostFacts, reporte
   // The resource is valid. This finding only says that the original Heartbeat could not run it.
   else reporter.report('resource-unit-heartbeat', word, { unit: args[0]! });
 }
-
-/**
- * Returns true for a unit name that systemctl cannot mistake for an option or a path. The code that starts units
- * applies the same rule.
- */
-export const isUnitName = (name: string): boolean => /^[A-Za-z0-9_][A-Za-z0-9:_.@\\-]{0,240}$/.test(name);
 
 /** Adds `IPaddr::` to a bare address, which Heartbeat's scripts recognise by the glob `[0-9]*.[0-9]*.[0-9]*.[0-9]*`. */
 function expandShorthand(written: string): string {

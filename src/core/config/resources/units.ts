@@ -1,7 +1,12 @@
 /** Finds the systemd unit that a resource may be. */
 import type { ResourceConfiguration } from '../configuration.ts';
-import { isUnitName } from '../parse/resource.ts';
 import { addressTypes } from './address-types.ts';
+
+/**
+ * Returns true for a unit name that systemctl cannot mistake for an option or a path. The code that starts units
+ * applies the same rule.
+ */
+export const isUnitName = (name: string): boolean => /^[A-Za-z0-9_][A-Za-z0-9:_.@\\-]{0,240}$/.test(name);
 
 const unitSuffixPattern = /\.(?:service|socket|mount|target|timer|path|swap|automount|slice|scope|device)$/;
 

@@ -1,4 +1,4 @@
-import { symlinkSync } from 'node:fs';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { choicesText, outermost } from '../../../../src/readiness/data/choices.ts';
 import { isData, mountedData, withFolder } from '../../../../src/readiness/data/data-files.ts';
@@ -60,6 +60,16 @@ it("counts a container's mount of a folder or file behind a link, and none of se
   symlinkSync('/var/lib', link);
   const sources = [link, '/var/lib/dpkg/status', '/etc/passwd', '/var/log', '/dev/null', '/absent'];
   expect(sources.flatMap(mountedData).map(({ folder }) => folder)).toEqual(['/var/lib', '/var/lib/dpkg/status']);
+});
+
+it('counts an SQLite file whatever its name', () => {
+  // The detour hides that the folder is a volatile one.
+  const file = `/usr/..${temporaryDirectory()}/store.cache`;
+  const countsWith = (text: string): boolean => {
+    writeFileSync(file, text);
+    return isData(file);
+  };
+  expect(['SQLite format 3\0', '<html>'].map(countsWith)).toEqual([true, false]);
 });
 
 it('names a folder once, and none that lies in another', () => {

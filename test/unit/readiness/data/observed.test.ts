@@ -7,7 +7,6 @@ import type { CheckContext } from '../../../../src/readiness/check.ts';
 import { dataCheck } from '../../../../src/readiness/data/check.ts';
 import { staysMounted } from '../../../../src/readiness/data/choices.ts';
 import { type ClosedFile, ClosedFiles } from '../../../../src/readiness/data/closed-files.ts';
-import { isData } from '../../../../src/readiness/data/data-files.ts';
 import { presentData } from '../../../../src/readiness/data/present-data.ts';
 import { call } from '../../../../src/readiness/sandbox/calls.ts';
 import { parseProperties } from '../../../../src/readiness/unit-properties.ts';
@@ -165,11 +164,6 @@ describe('the check of the data', () => {
     expect(presentData(properties, () => true)).toHaveLength(1);
     put(`${folder}/state/cache/page`, '');
     expect(presentData(properties, () => true)).toEqual([]);
-  });
-
-  it('counts an SQLite file whatever its name and folder', () => {
-    const kinds = ['SQLite format 3\0', '<html>'].map((text) => isData(put(`${folder}/cache/store`, text)));
-    expect(kinds).toEqual([true, false]);
   });
 });
 

@@ -55,5 +55,5 @@ it.each<[string, object, object, boolean]>([
   const { resources } = describeResources(node as never, model as never, calls as never);
   const services = [{ ...serviceOf('WorkingDirectory=/srv/a'), isActive: true }];
   const text = said(await untiedMountsCheck.run(contextOf([], { resources, services })));
-  expect(text).toMatch(isNamed ? /^note: shop.service uses \/srv\/a, but is not tied to the resource data/ : /^$/);
+  expect(text).toMatch(isNamed ? /^warning: shop.service uses \/srv\/a, but is not tied to the resource data/ : /^$/);
 });

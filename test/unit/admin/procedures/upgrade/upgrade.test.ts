@@ -58,7 +58,7 @@ function status() {
   const web = {
     ...{ id: 'web', key: 'web', agent: 'systemd:web', shouldRun: true, managed: true, servingOn: [active] },
     on: { node1: stateOn('node1'), node2: stateOn('node2') },
-    data: world.data,
+    group: 'service',
     survivesLossOf: { node1: { answer: unready ? 'no' : 'yes', reason: unready } },
   };
   const reasons = unready ? [{ state: 'degraded', code: 'survival-node-trouble', text: unready }] : [];
@@ -67,7 +67,7 @@ function status() {
   return {
     cluster: {
       nodes: names.map((name) => ({ name, ...hosts[name] })),
-      resources: [web],
+      resources: world.data ? [web, { ...web, id: 'store', key: 'store', data: world.data }] : [web],
       verdict: { state: 'ok', canFailOver: true, reasons },
     },
     resourceManager: 'haresources',
@@ -125,7 +125,7 @@ it('renews the passive host, moves once, turns the features on, and then has not
 it('says that a unit with local data no longer fails over, and returns its group to it', async () => {
   world.data = { node: 'node1', folder: '/var/lib/web' };
   await run();
-  expect(world.plan).toMatch(/web no longer fails over.*\/var\/lib\/web. It is stopped while node1 restarts/);
+  expect(world.plan).toMatch(/store no longer fails over.*\/var\/lib\/web. It is stopped while node1 restarts/);
   expect(world.log.slice(world.log.indexOf('restart node1'))).toContain('return node1');
 });
 
