@@ -3,7 +3,8 @@ import { escapeLine } from './control-characters.ts';
 import { maskEmbeddedSecrets } from './secret.ts';
 
 /** A long path must not displace the advice at the end of a text. */
-const withoutMiddle = (word: string): string => word.replace(/(?<=^.{38}).*(?=.{39}$)/u, '...');
+const withoutMiddle = (word: string): string =>
+  word.includes('/') ? word.replace(/(?<=^.{38}).*(?=.{39}$)/u, '...') : word;
 
 /** Secrets are masked first, because a shortened one might not be recognized. */
 export function publicText(text: string, lengthMax: number): string {

@@ -43,7 +43,7 @@ it('installs, runs and uninstalls', () => {
   expect(type(line)).toMatchObject({ code: 0 });
   for (const name of Object.keys(bin)) expect(existsSync(join(prefix, 'bin', name)), name).toBe(true);
   expect(type('heartbeat -V')).toMatchObject({ code: 0, out: `${version} (pairbeat)\n`, error: '' });
-  expect(type('pairbeat unit').out).toContain(`ExecStart=${process.execPath} ${prefix}`);
+  expect(type('pairbeat unit').out).toContain(`ExecStart=/usr/bin/env ${process.execPath} ${prefix}`);
   expect(existsSync(join(prefix, 'share/man/man8/heartbeat.8'))).toBe(true);
   const removal = /^npm uninstall -g .*$/m.exec(read('docs/start/install.md'))?.[0] ?? '';
   expect(type(removal)).toMatchObject({ code: 0 });
