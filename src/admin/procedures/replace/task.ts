@@ -156,7 +156,7 @@ function admitStep({ node, hasDevices, witness, databases }: ReplacePlan, contex
     title: `Check ${node}, end its standby, and wait until it ${databases.length > 0 ? 'has a replica and ' : ''}could take over`,
     async perform() {
       const admitted = await inOrder(
-        () => identifyMachines(pair, [node]),
+        () => identifyMachines(pair, hasDevices ? [node] : []),
         () => checkReadiness(pair.directories.runDir),
         checkUnblocked,
         () => setStandby(pair, node, undefined),
