@@ -243,8 +243,8 @@ describe.each(versions)('PostgreSQL %i', (version) => {
     await inShop(`CREATE COLLATION public.own (locale = 'C'); CREATE TABLE public.words (word text COLLATE public.own);
       UPDATE pg_collation SET collctype = 'xx_XX.UTF-8' WHERE collname = 'own'`);
     expect(await findings(second)).toEqual(only(/the locale xx_XX.UTF-8 for the database shop/));
-    // conda-forge builds the oldest versions without ICU.
-    if (await first.sql("SELECT 1 FROM pg_collation WHERE collprovider = 'i' LIMIT 1")) {
+    // conda-forge builds some versions without ICU.
+    if (await first.sql("SELECT 1 FROM pg_collation WHERE collname = 'de-x-icu'")) {
       await inShop(`CREATE COLLATION public.old (provider = icu, locale = 'de', version = '1');
         ALTER TABLE public.words ALTER word TYPE text COLLATE public.old`);
       expect(await findings(second)).toEqual(only(/^warning: .* another version .*: old in shop/));
