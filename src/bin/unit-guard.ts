@@ -6,6 +6,8 @@ import { runtimeUnitDirectory } from '../io/agents/unit-drop-in.ts';
 import { readPlainFile, replacePlainFile } from '../io/files/plain-file.ts';
 import { productFile } from '../io/system/product-files.ts';
 import { realSystemd } from '../postgresql/units/systemctl.ts';
+import { claimsOf } from '../readiness/containers/claims.ts';
+import { showUnits } from '../readiness/unit-properties.ts';
 
 const [file = ''] = process.argv.slice(2);
 const request = parseGuardRequest(readPlainFile(file, 16 << 20)?.toString() ?? '');
@@ -21,6 +23,7 @@ try {
     runtimeUnitDir: runtimeUnitDirectory,
     program: productFile('dist/bin/unit-guard.js'),
     systemd: realSystemd,
+    enginesOf: async (units) => (await showUnits(units)).map((one) => claimsOf(one).map(({ program }) => program)),
     manager: systemctlWith({ PATH: process.env['PATH'] ?? '' }),
   });
   replacePlainFile(file, JSON.stringify(result), 0o600);

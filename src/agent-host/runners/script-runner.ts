@@ -22,8 +22,10 @@ import { type AgentFile, findAgentFile, findCalledAgent } from '../../io/agents/
 import { explainShebangFault } from '../../io/agents/shebang.ts';
 import { markerOf, setMarker } from '../../io/agents/start-markers.ts';
 import { createSystemctl } from '../../io/agents/systemctl.ts';
+import { containerUnits, engineStarters } from '../../io/agents/unit-drop-in.ts';
 import { type AgentProcess, type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
+import { productFile } from '../../io/system/product-files.ts';
 import type { Operation, OperationOutcome } from '../../ports/agents.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import { maskedUnitOf } from './masked-unit.ts';
@@ -170,7 +172,21 @@ async function perform(
   // The timeout is meant for the unit. A slow reload of systemd must not fail its stop, for which a node is fenced.
   const manager = { ...systemctl, reload: () => uncounted(systemctl.reload) };
   const running = systemd && new RunningUnits(systemd.runtimeUnitDir, systemd.runDir, manager);
-  if (convention === 'unit') return runUnit(operation, found.value.file, manager, running);
+  if (convention === 'unit') {
+    const result = await runUnit(operation, found.value.file, manager, running);
+    if (operation.action !== 'stop' || result.outcome !== 'done' || !systemd) return result;
+    const markers = [...engineStarters.keys()].flatMap((engine) => [
+      ...containerUnits(systemd.runDir, engine).values(),
+    ]);
+    if (!markers.flat().includes(marker ?? '')) return result;
+    // Containers run outside their unit's control group, so its stop may have left them running.
+    const node: Agent = { ...agent, found: { file: process.execPath, convention: 'lsb' } };
+    const rest = actionResult(
+      operation,
+      await call(node, [productFile('dist/bin/stray-containers.js'), systemd.runDir]),
+    );
+    return rest.outcome === 'done' ? result : rest;
+  }
   if (convention === 'lsb') {
     // If its systemd unit is masked, Debian's init script does nothing and exits with 0. So systemctl is asked
     // directly.

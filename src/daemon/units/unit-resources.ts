@@ -1,6 +1,7 @@
 /** Derives from the node's state which resources may be units, and which of them may start on this node. */
 
 import { traitsOf } from '../../core/agent-kit/traits.ts';
+import { mayBeGenerated } from '../../core/base/compose-unit.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { heldStoppingBefore } from '../../core/config/resources/stop-order.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
@@ -9,7 +10,7 @@ import { withheldHere, withWithheld } from '../../core/node/groups/withheld.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import { markerOf } from '../../io/agents/start-markers.ts';
+import { markerOf, unmanagedMarker } from '../../io/agents/start-markers.ts';
 import type { UnitResource } from './guard-request.ts';
 
 interface MarkedResource {
@@ -59,14 +60,18 @@ export function startRulesOf(node: NodeState): Map<string, StartRule> {
     for (const { marker, resource } of markedIn(withWithheld(node, group))) {
       const rule = ruleOf(node, group, withheldHere(node, group, resource) !== undefined);
       if (rule === 'allowed' || (rules.get(marker) ?? 'refused') === 'refused') rules.set(marker, rule);
+      if (mayBeGenerated(marker) && isLeftToAdministrator(node, group)) rules.set(unmanagedMarker(marker), 'allowed');
     }
   return rules;
 }
 
-function ruleOf(node: NodeState, group: GroupState, isWithheld: boolean): StartRule {
+function isLeftToAdministrator(node: NodeState, group: GroupState): boolean {
   const isUnmanagedAtPeer = node.peer.presence === 'up' && peerStatementOf(node, group)?.unmanaged === true;
-  const isLeftToAdministrator = isUnmanaged(node, group) || group.unmanaged !== undefined || isUnmanagedAtPeer;
-  if (isLeftToAdministrator) return 'allowed';
+  return isUnmanaged(node, group) || group.unmanaged !== undefined || isUnmanagedAtPeer;
+}
+
+function ruleOf(node: NodeState, group: GroupState, isWithheld: boolean): StartRule {
+  if (isLeftToAdministrator(node, group)) return 'allowed';
   if (isWithheld) return 'refused';
   if (group.ownership === 'running') return 'allowed';
   return isHeld(group.ownership) ? 'changing' : 'refused';

@@ -2,7 +2,7 @@
  * The files in the run directory that let systemd start a guarded unit on this node. A boot removes them, and neither
  * creating nor removing one needs a reload of systemd.
  */
-import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { unitOfResource } from '../../core/config/resources/units.ts';
@@ -22,6 +22,11 @@ export function markerOf(resource: Omit<ResourceConfiguration, 'written'>): stri
   const unit = unitOfResource(resource);
   return unit && markerOfUnit(unit);
 }
+
+/** This further marker exists while the resource of a Compose project is unmanaged. */
+export const unmanagedMarker = (marker: string): string => `${marker}.unmanaged`;
+
+export const hasMarker = (runDir: string, marker: string): boolean => existsSync(join(markerDirectory(runDir), marker));
 
 export function setMarker(runDir: string, marker: string, mayStart: boolean): void {
   const path = join(markerDirectory(runDir), marker);

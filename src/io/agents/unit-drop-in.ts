@@ -4,6 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { readStart } from '../files/file-start.ts';
 import { replacePlainFile } from '../files/plain-file.ts';
 
 /** This directory exists only on a machine that was booted with systemd. */
@@ -20,6 +21,20 @@ export const restartDropIn: string = 'zz-pairbeat-restart.conf';
 export const formerDropIn: string = 'zz-pairbeat.conf';
 
 export const dropInPath = (directory: string, unit: string, name: string): string => join(directory, `${unit}.d`, name);
+
+/** The unit that starts each engine's containers at a boot. Its `containerDropIn` lists the managed units with such containers. */
+export const engineStarters: ReadonlyMap<string, string> = new Map([
+  ['docker', 'docker.service'],
+  ['podman', 'podman-restart.service'],
+]);
+export const containerDropIn: string = 'zz-pairbeat-containers.conf';
+
+/** Returns the start markers of each listed unit. */
+export function containerUnits(runDir: string, engine: string, unitDir = '/etc/systemd/system'): Map<string, string[]> {
+  const path = dropInPath(unitDir, engineStarters.get(engine) ?? '', containerDropIn);
+  const text = hasSystemd(runDir) ? readStart(path, 1 << 16) : '';
+  return new Map([...text.matchAll(/^X-Unit=(\S+) (.+)/gm)].map(([, unit, markers]) => [unit!, markers!.split(' ')]));
+}
 
 export function unitsWithDropIn(directory: string, name: string): string[] {
   if (!existsSync(directory)) return [];

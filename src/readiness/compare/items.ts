@@ -65,7 +65,10 @@ function settingsOf({ properties }: Service): Map<string, string> {
   for (const line of significantLines(text.replace(/\\\r?\n/g, ' '))) {
     const [, name, value = ''] = /^\s*(\w+)\s*=\s*(.*)/.exec(line) ?? [];
     if (name === undefined || ignoredSettings.test(name)) continue;
-    settings.set(name, value && `${settings.get(name) ?? ''} ${value.replace(/\s+/g, ' ')}`);
+    settings.set(
+      name,
+      value && `${settings.get(name) ?? ''} ${value.replace(/\s+/g, ' ').replace(/^\/usr\/bin\/env /, '')}`,
+    );
   }
   for (const [name = '', ...value] of listOf(properties, 'Environment').map((word) => word.split('=')))
     settings.set(`the variable ${name}`, value.join('='));

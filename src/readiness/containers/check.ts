@@ -2,10 +2,11 @@
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { findingCodes, type ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
-import { propertyOf, showUnits, type UnitProperties } from '../unit-properties.ts';
+import { propertyOf, showUnits } from '../unit-properties.ts';
 import type { Access } from './engine.ts';
 import { type Container, containerFault, EngineError, findImage, type Image, type Project } from './engine.ts';
 import { mountedPaths } from './mounts.ts';
+import { engineHost, stopStrays } from './strays.ts';
 import { isDockerStopped, type Workload, workloadOf } from './workload.ts';
 
 interface Survey {
@@ -39,6 +40,8 @@ const parseImages: JsonParser<{ projects: Projects; images: Images }> = jsonPars
 /** Two builds of the same files have different IDs, and differ in size only by their metadata. */
 const sameBuildBytes = 1024;
 const imagesMax = 40;
+/** These folders get an entry when a container starts. A folder is watched only if a path in it is an input too. */
+const engineActivity = ['/run/docker/containerd', '/run/crun', '/run/runc'].flatMap((path) => [path, `${path}/any`]);
 const surveyed = new WeakMap<Service, Promise<Survey | undefined>>();
 
 async function survey(service: Service, show: typeof showUnits): Promise<Survey | undefined> {
@@ -80,29 +83,6 @@ const projectsOf = (surveys: readonly Survey[]): Projects =>
     surveys.flatMap(({ service, project }) => (project ? [[service.unit, { ...project, mounts: [] }]] : [])),
   );
 
-/** podman-restart.service starts only these at boot. Docker also takes a power cut for a failure. */
-const startsAtBoot = ({ program }: Workload, policy: string): boolean =>
-  program === 'podman' ? /^(always|unless)/.test(policy) : policy !== 'no';
-
-function policyText(unit: string, workload: Workload, project: Project): string | undefined {
-  const services = project.services.filter(({ policy }) => startsAtBoot(workload, policy));
-  if (services.length === 0 || workload.kind === 'generated') return undefined;
-  const names = services.slice(0, 5).map(({ name }) => name);
-  const remedy =
-    workload.kind === 'run'
-      ? 'Remove --restart from the unit on both hosts.'
-      : `Set restart: "no" for ${names.join(', ')}${services.length > 5 ? ' and others' : ''} on both hosts. Or, in place of this unit, give the Compose file itself to "pairbeat add service" or "init --service".`;
-  return `${unit} has a container with the restart policy ${services[0]!.policy}. When a failed host boots, ${workload.program} starts that container outside the cluster, so it runs on both hosts. ${remedy}`;
-}
-
-/** For the plans of `init` and `add service`. What cannot be read now is left to the check. */
-export async function policyWarnings(properties: UnitProperties): Promise<string[]> {
-  const workload = await workloadOf(properties).catch(() => undefined);
-  const project = await workload?.project().catch(() => undefined);
-  const text = workload && project && policyText(propertyOf(properties, 'Id'), workload, project);
-  return text === undefined ? [] : [text];
-}
-
 function stateText({ service, workload }: Survey, project: Project, all: readonly Container[]): string | undefined {
   const { unit, isActive, properties } = service;
   const state = propertyOf(properties, 'ActiveState');
@@ -110,15 +90,13 @@ function stateText({ service, workload }: Survey, project: Project, all: readonl
   const running = all.filter(({ isRunning }) => isRunning);
   if (!isActive && /^(inactive|failed)$/.test(state) && running.length > 0)
     return `${unit} is stopped here, but its container runs outside the cluster, as a second copy. Run: ${workload.program} stop ${names(running)}`;
-  // The generated unit fails by itself, and resets the policies while it runs.
-  if (state === 'active' && workload.kind === 'generated') return undefined;
-  const fault = isActive && state === 'active' && project.name !== '' ? containerFault(project, all) : undefined;
-  if (fault !== undefined)
-    return `${unit} is active, but ${fault}. The cluster monitors only the unit, and does not recover that. Run: systemctl restart ${unit}`;
-  const armed = all.filter(({ policy }) => startsAtBoot(workload, policy));
-  return armed.length === 0 || state.endsWith('ing') || policyText(unit, workload, project) !== undefined
-    ? undefined
-    : `A container of ${unit} still has the restart policy ${armed[0]!.policy}, so it can start outside the cluster at the next boot. Run: ${workload.program} update --restart=no ${names(armed)}`;
+  // The generated unit fails by itself.
+  const isJudged = isActive && state === 'active' && workload.kind !== 'generated' && project.name !== '';
+  const fault = isJudged ? containerFault(project, all) : undefined;
+  return (
+    fault &&
+    `${unit} is active, but ${fault}. The cluster monitors only the unit, and does not recover that. Run: systemctl restart ${unit}`
+  );
 }
 
 const isOnVolume = ({ workload }: Survey, context: CheckContext): boolean =>
@@ -148,8 +126,7 @@ async function findingsOf(one: Survey, context: CheckContext, show: typeof showU
   // The unit may have begun to start or stop since it was read.
   const [now = properties] = state === undefined ? [] : await show([unit]);
   const isSteady = ['ActiveState', 'InvocationID'].every((key) => propertyOf(now, key) === propertyOf(properties, key));
-  for (const text of [isSteady ? state : undefined, policyText(unit, workload, project)])
-    if (text !== undefined) findings.push({ resource, level: 'warning', text });
+  if (isSteady && state !== undefined) findings.push({ resource, level: 'warning', text: state });
   return findings;
 }
 
@@ -157,11 +134,18 @@ async function findingsOf(one: Survey, context: CheckContext, show: typeof showU
 export const containersCheck = (show: typeof showUnits = showUnits): Check => ({
   name: 'containers',
   async run(context) {
+    // Before a node has its resources, it cannot know of a maintenance. The stop must end within the time of a check.
+    const options = { stopArgs: ['-t', '5'], ...(context.services.length === 0 && { engines: [] }) };
+    const stopped = await stopStrays(engineHost(context.directories.runDir), options).catch(() => []);
     const surveys = await surveyContainers(context.services, show);
+    const text = `Pairbeat has stopped ${stopped.join(', ')}, which ran outside the cluster. To start a container by hand, first run: pairbeat maintenance on`;
     return {
       checked: surveys.map(({ service }) => ({ resource: service.id, what: 'containers' })),
-      findings: (await Promise.all(surveys.map((one) => findingsOf(one, context, show)))).flat(),
-      ...(surveys.length > 0 && { forPeer: JSON.stringify(projectsOf(surveys)) }),
+      findings:
+        stopped.length > 0
+          ? [{ level: 'note', text }]
+          : (await Promise.all(surveys.map((one) => findingsOf(one, context, show)))).flat(),
+      ...(surveys.length > 0 && { forPeer: JSON.stringify(projectsOf(surveys)), inputs: engineActivity }),
     };
   },
 });
@@ -177,7 +161,7 @@ function imageFinding(
     return isObtainable
       ? { resource, level: 'warning', text: `${unit} must first pull or build its missing image ${image}. ${remedy}` }
       : { resource, level: 'blocker', text: `${unit} cannot start, because its image ${image} is missing. ${remedy}` };
-  if (theirs === undefined || theirs.id === own.id) return undefined;
+  if (theirs === undefined || theirs.id === own.id || theirs.content === own.content) return undefined;
   const text = `The image ${image} differs between the hosts (${[own.id, theirs.id].sort().join(' and ')}).`;
   return Math.abs(own.bytes - theirs.bytes) <= sameBuildBytes
     ? { resource, level: 'note', text: `${text} Both have the same size, so they may be two builds of one version.` }

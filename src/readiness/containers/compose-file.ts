@@ -84,12 +84,13 @@ export const composeOf =
     trust(file);
     const cwd = dirname(file);
     const isDefault = defaultNames.find((one) => existsSync(join(cwd, one))) === basename(file);
-    const options = [...(name === undefined ? [] : ['--project-name', name]), ...(isDefault ? [] : ['--file', file])];
+    const options = isDefault ? [] : ['--file', file];
     const run = ([program, ...first]: readonly string[], last: readonly string[]): Promise<ProgramEnd> =>
       runProgram(program!, [...first, 'compose', ...options, ...last], {
         cwd,
         timeout,
-        env: { PWD: cwd, HOME: rootHome() },
+        // With `--project-name`, a stop would not read the file, and so run no hooks.
+        env: { PWD: cwd, HOME: rootHome(), COMPOSE_PROJECT_NAME: name },
       });
     const text = [file, ...companions.map((one) => join(cwd, one))].map((path) => textOf(path)).join('\n');
     const isTraced = namesFiles.test(text);

@@ -1,4 +1,5 @@
 /** Asks Docker or podman about containers, images and Compose projects, with their own commands. */
+import { hash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import type { Listener } from '../../io/system/listening-ports.ts';
@@ -16,6 +17,8 @@ export interface Container {
   /** The service of the Compose project. It is empty for a container of `docker compose run`. */
   readonly service: string;
   readonly folder: string;
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
   readonly state: string;
   /** A paused or restarting container counts too. */
   readonly isRunning: boolean;
@@ -28,6 +31,8 @@ export interface Container {
   readonly writable: readonly string[];
   readonly readOnly?: readonly string[];
 }
+
+export type Identity = Pick<Container, 'name' | 'service' | 'image' | 'labels' | 'policy'>;
 
 export interface ProjectService {
   readonly name: string;
@@ -57,13 +62,15 @@ export interface Project {
 export interface Image {
   readonly id: string;
   readonly bytes: number;
+  /** A digest of its layers and its time. Unlike the ID and the size, it is the same in both of Docker's image stores. */
+  readonly content?: string;
 }
 
 interface Inspected {
   readonly Id: string;
   readonly Name: string;
   readonly State: { Status: string; ExitCode: number; Health?: { Status?: string } | null };
-  readonly Config: { Labels?: Record<string, string> | null };
+  readonly Config: { Image?: string; Labels?: Record<string, string> | null };
   readonly HostConfig: { RestartPolicy?: { Name?: string; MaximumRetryCount?: number } | null };
   readonly Mounts?: { Source?: string; RW?: boolean }[] | null;
   readonly NetworkSettings?: { Ports?: Record<string, { HostIp: string; HostPort: string }[] | null> | null };
@@ -98,7 +105,7 @@ const parseConfiguration: JsonParser<Configuration> = jsonParser({
   properties: { name: { type: 'string' }, services: { type: 'object', additionalProperties: { type: 'object' } } },
 });
 
-const label = 'com.docker.compose';
+export const label: string = 'com.docker.compose';
 export const projectFilter = (name: string): string => `label=${label}.project=${name}`;
 
 export async function ask(engine: Engine, args: readonly string[], timeoutMs?: number): Promise<string> {
@@ -116,6 +123,8 @@ function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings, Mou
     name: Name.replace(/^\//, ''),
     service: labels[`${label}.oneoff`] === 'True' ? '' : (labels[`${label}.service`] ?? ''),
     folder: labels[`${label}.project.working_dir`] ?? '',
+    image: Config.Image ?? '',
+    labels,
     state: State.Status,
     isRunning: /^(running|paused|restarting|stopping)$/.test(State.Status),
     exitCode: State.ExitCode,
@@ -131,6 +140,12 @@ function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings, Mou
       })),
     ),
   };
+}
+
+/** Reads the two files in which Docker stores a container. */
+export function storedContainer(config: string, hostConfig: string): Identity | undefined {
+  const parsed = parseInspected(`[{"Id":"","HostConfig":${hostConfig || '{}'},${config.slice(1)}]`);
+  return parsed.ok ? containerOf(parsed.value[0]!) : undefined;
 }
 
 export async function listContainers(engine: Engine, filter: string, attempts: number = 3): Promise<Container[]> {
@@ -150,9 +165,12 @@ export async function listContainers(engine: Engine, filter: string, attempts: n
 /** Returns undefined only if the engine says that it lacks the image. */
 export async function findImage(engine: Engine, name: string): Promise<Image | undefined> {
   try {
-    const shown = await ask(engine, ['image', 'inspect', '--format', '{{.Id}} {{.Size}}', '--', name]);
-    const [id = '', bytes] = shown.trim().split(' ');
-    return { id: id.replace('sha256:', '').slice(0, 12), bytes: Number(bytes) };
+    const format = '{{.Id}} {{.Size}} {{.Created}} {{.RootFS.Layers}}';
+    const [id = '', bytes, ...rest] = (await ask(engine, ['image', 'inspect', '--format', format, '--', name])).split(
+      /\s/,
+    );
+    const content = hash('sha256', rest.join()).slice(0, 16);
+    return { id: id.replace('sha256:', '').slice(0, 12), bytes: Number(bytes), content };
   } catch (error) {
     if (error instanceof EngineError && /no such image|image not known/i.test(error.message)) return undefined;
     throw error;

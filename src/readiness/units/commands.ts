@@ -48,12 +48,15 @@ export function commandsOf(properties: UnitProperties, setting: string): Command
       /^\{ path=(.*?) ; argv\[\]=(.*) ; (?:flags|ignore_errors)=([^;]*)/.exec(line) ?? [];
     if (program === undefined) return [];
     const quoted = splitAsWritten(shown, written[index]?.value ?? '');
-    const words = (quoted ?? shown.split(' ')).slice(1);
+    const all = quoted ?? shown.split(' ');
+    // A unit that Pairbeat has written starts Node.js through env.
+    const isWrapped = program === '/usr/bin/env' && all[1] === process.execPath;
+    const words = all.slice(isWrapped ? 2 : 1);
     const variables = [
       ...shown.matchAll(lacksFile ? /\$\{?(\w+)/g : /\$\{?(\w+_DIRECTORY|HOME|USER|LOGNAME|PIDFILE|MAINPID)\b/g),
     ];
     return {
-      program,
+      program: isWrapped ? process.execPath : program,
       args: flags.includes('no-env-expand') ? words : words.flatMap((word) => expandVariables(word, environment)),
       ignoresFailure: /yes|ignore-failure/.test(flags),
       isPrivileged: /privileged|no-setuid/.test(flags),

@@ -36,7 +36,8 @@ const files = {
   [file]: `x-image: &image {image: "wiki:1", pull_policy: never}
 services:
   migrate: {<<: *image, command: [/busybox, "true"]}
-  web: {<<: *image, command: [/busybox, sh, /serve], restart: always}
+  # No registry can be reached.
+  web: {<<: *image, command: [/busybox, sh, /serve], restart: always, pull_policy: always}
   writer:
     <<: *image
     command: [/busybox, sh, /write]
@@ -74,7 +75,7 @@ function storyOn(site: Site): Story {
       await site.both(async (host) => {
         await systemctl(host, 'enable', '--now', 'containerd', 'docker');
         await docker(host, 'import', '/mnt/shared/image.tar', 'wiki:1');
-        await docker(host, 'compose', '--project-directory', '/srv/wiki', 'up', '--detach');
+        await docker(host, 'compose', '--project-directory', '/srv/wiki', 'up', '--detach', '--pull=never');
       });
       await initPair(site, '--service', file);
       await addStrip(site);
@@ -93,6 +94,20 @@ function storyOn(site: Site): Story {
     'a restart of the engine starts nothing on the passive host': async () => {
       await systemctl(node2, 'restart', 'docker');
       await servesAlone(node1, ['node1']);
+    },
+    'a start by hand on the passive host is stopped': async () => {
+      await docker(node2, 'compose', '--project-directory', '/srv/wiki', 'up', '--detach', '--pull=never', 'web');
+      await until('the copy has stopped', async () => (await runningOn(node2)).length === 0);
+      await servesAlone(node1, ['node1']);
+    },
+    'in maintenance, one container can be stopped by hand': async () => {
+      await pairbeat(node1, 'maintenance', 'on');
+      await docker(node1, 'stop', 'wiki-web-1');
+      await node1.run(['pairbeat', 'readiness']);
+      await docker(node1, 'start', 'wiki-web-1');
+      await pairbeat(node1, 'maintenance', 'off');
+      await servesAlone(node1, ['node1']);
+      assert.doesNotMatch(await node1.must(['journalctl', '--unit=compose-wiki']), /has failed/);
     },
     'the project moves': async () => {
       await pairbeat(node1, 'move', 'service', 'node2');
@@ -151,7 +166,84 @@ function storyOn(site: Site): Story {
   };
 }
 
+/** Each unit leaves its containers running at its stop, or leaves their start at boot to Docker. */
+const ownUnits = {
+  blog: 'Type=oneshot\nRemainAfterExit=yes\nWorkingDirectory=/srv/blog\nExecStart=docker compose up -d',
+  feed: 'Type=oneshot\nRemainAfterExit=yes\nExecStartPre=-docker rm -f feed\nExecStart=docker run -d --name feed --restart unless-stopped wiki:1 /busybox sh /serve',
+  mail: 'ExecStart=docker start -a mail\nExecStop=docker stop mail',
+};
+
+function ownUnitsStoryOn(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  const blog = (host: Host, ...words: string[]) =>
+    docker(host, 'compose', '--project-directory', '/srv/blog', ...words);
+  const runs = (host: Host, ...names: string[]) =>
+    until(`${host.name} runs ${names}`, async () => `${await runningOn(host)}` === `${[...names, 'other']}`);
+  const all = ['blog-web-1', 'feed', 'mail'];
+  const startOfOther = (): Promise<string> => docker(node2, 'inspect', '--format', '{{.State.StartedAt}}', 'other');
+  return {
+    'add service stops the containers that ran on the passive host': async () => {
+      await docker(node1, 'rm', '--force', 'wiki-web-1', 'wiki-writer-1');
+      await docker(node2, 'import', '/mnt/shared/image.tar', 'wiki:1');
+      await site.both(async (host) => {
+        const service = '{image: "wiki:1", command: [/busybox, sh, /serve], restart: always}';
+        host.write('/srv/blog/compose.yaml', `services:\n  web: ${service}\n`);
+        for (const [name, text] of Object.entries(ownUnits))
+          host.write(
+            `/etc/systemd/system/${name}.service`,
+            `[Unit]\nRequires=docker.service\nAfter=docker.service\n[Service]\n${text}\n`,
+          );
+        await systemctl(host, 'daemon-reload');
+        for (const name of ['mail', 'other'])
+          await docker(host, 'run', '-d', '--name', name, '--restart=always', 'wiki:1', '/busybox', 'sh', '/serve');
+        await blog(host, 'up', '--detach');
+      });
+      for (const name of Object.keys(ownUnits))
+        assert.doesNotMatch(await pairbeat(node1, 'add', 'service', name, '--yes'), /restart policy/);
+      assert.deepEqual(await runningOn(node2), ['other']);
+      await runs(node1, ...all);
+    },
+    'a move leaves no container behind': async () => {
+      const before = await startOfOther();
+      await pairbeat(node1, 'move', 'service', 'node2');
+      assert.deepEqual(await runningOn(node1), ['other']);
+      await runs(node2, ...all);
+      assert.equal(await startOfOther(), before);
+    },
+    'a start by hand on the passive host lasts only as long as the maintenance': async () => {
+      await pairbeat(node1, 'maintenance', 'on');
+      await blog(node1, 'up', '--detach');
+      await node1.run(['pairbeat', 'readiness']);
+      assert.deepEqual(await runningOn(node1), ['blog-web-1', 'other']);
+      await pairbeat(node1, 'maintenance', 'off');
+      await runs(node1);
+    },
+    'no container starts after a power cut, not even one that was just recreated': async () => {
+      await blog(node2, 'up', '--detach', '--force-recreate');
+      const starts = (): Promise<string> => docker(node2, 'inspect', '--format', '{{.State.StartedAt}}', ...all);
+      const before = await starts();
+      await site.syncSetUp();
+      await node2.powerOff();
+      await runs(node1, ...all);
+      await node2.powerOn();
+      await systemctl(node2, 'start', 'docker');
+      await runs(node2);
+      assert.equal(await starts(), before);
+    },
+    'after remove, Docker starts the containers only on the host that keeps them': async () => {
+      await isProtected(node1);
+      for (const name of Object.keys(ownUnits).toReversed()) await pairbeat(node1, 'remove', name, '--yes');
+      await runs(node1, ...all);
+      await until('the drop-in is gone', async () => !/Pairbeat/.test(await systemctl(node2, 'cat', 'docker')));
+      await systemctl(node2, 'restart', 'docker');
+      assert.deepEqual(await runningOn(node2), ['other']);
+    },
+  };
+}
+
 await enterHosts(import.meta.url, { packages }, async (site) => {
-  if (!(await reportStory('compose', storyOn(site)))) await printState(site);
+  const hasPassed =
+    (await reportStory('compose', storyOn(site))) && (await reportStory('own units', ownUnitsStoryOn(site)));
+  if (!hasPassed) await printState(site);
   return exitCode();
 });

@@ -20,13 +20,15 @@ import { readPlainFile } from '../../../io/files/plain-file.ts';
 import type { ServiceManager, UnitDefinition } from '../../../ports/service-manager.ts';
 import type { Systemd } from '../../../postgresql/units/systemctl.ts';
 import { databaseGuard } from './database-guard.ts';
-import { type GuardPlaces, guardChanges, guardFiles, isGuardInstalled } from './guard-files.ts';
+import { containerFiles, type GuardPlaces, guardChanges, guardFiles, isGuardInstalled } from './guard-files.ts';
 import { surveyUnits } from './survey.ts';
 
 export interface GuardMachine extends Omit<AgentDirectories, 'haDir'>, Pick<GuardPlaces, 'unitDir' | 'program'> {
   readonly runtimeUnitDir: string;
   readonly manager: Pick<ServiceManager, 'definition' | 'reload'>;
   readonly systemd: Systemd;
+  /** Returns the container engines that each unit uses. */
+  enginesOf(units: readonly string[]): Promise<string[][]>;
 }
 
 /** Throws if systemd or the file system fails. The next call then completes the change. */
@@ -41,11 +43,12 @@ export async function applyGuard(request: GuardRequest, machine: GuardMachine): 
     return definition;
   });
   const database = request.hasDatabase ? await databaseGuard(machine.systemd, places) : undefined;
+  const containers = containerFiles(found.units, await machine.enginesOf(found.units.map(({ unit }) => unit)), places);
   const changes = [
     ...restartChanges(runtimeUnitDir, controlled),
     ...guardChanges(
       unitDir,
-      new Map([...guardFiles(setting.isOn ? found.units : [], places), ...(database?.files ?? [])]),
+      new Map([...guardFiles(setting.isOn ? found.units : [], places), ...(database?.files ?? []), ...containers]),
     ),
   ];
   const reloadDue = join(request.runDir, 'unit-reload-due');

@@ -12,7 +12,8 @@ import {
   replaceDurably,
 } from '../../../durable/files.ts';
 import { markerDirectory, markerOfUnit } from '../../../io/agents/start-markers.ts';
-import { dropInPath, unitsWithDropIn } from '../../../io/agents/unit-drop-in.ts';
+import { containerDropIn, dropInPath, engineStarters, unitsWithDropIn } from '../../../io/agents/unit-drop-in.ts';
+import { escaped as escapedWord } from '../unit-file.ts';
 
 export interface GuardPlaces {
   readonly unitDir: string;
@@ -73,13 +74,32 @@ export function guardFiles(units: readonly ExclusiveUnit[], places: GuardPlaces)
   ]);
 }
 
-/** The drop-ins of PostgreSQL's units do not depend on the setting. */
+/** Keeps each engine from starting the containers of the given units. `engines` has the engines of each unit. */
+export function containerFiles(
+  units: readonly ExclusiveUnit[],
+  engines: readonly (readonly string[])[],
+  { unitDir, haDir, runDir, program }: GuardPlaces,
+): [string, string][] {
+  return [...engineStarters].flatMap(([engine, starter]): [string, string][] => {
+    const own = units.filter((_, at) => engines[at]?.includes(engine));
+    const words = [process.execPath, join(dirname(program), 'stray-containers.js'), runDir, engine, haDir];
+    const command = `-/usr/bin/env ${words.map(escapedWord).join(' ')}`;
+    // podman 4 cannot change a restart policy, so such a container is stopped after its start.
+    const text = `# Written by Pairbeat. The containers of these units start only on the node where the cluster runs them.
+[Service]
+${own.map(({ unit, markers }) => `X-Unit=${unit} ${markers.join(' ')}\n`).join('')}ExecStartPre=${command}
+${engine === 'podman' ? `ExecStartPost=${command}\n` : ''}`;
+    return own.length === 0 ? [] : [[dropInPath(unitDir, starter, containerDropIn), text]];
+  });
+}
+
+/** The drop-ins for PostgreSQL and for containers do not depend on the setting. */
 export const isGuardInstalled = (unitDir: string): boolean =>
-  installedGuardFiles(unitDir).some((path) => !path.endsWith(databaseDropIn));
+  installedGuardFiles(unitDir).some((path) => !path.endsWith(databaseDropIn) && !path.endsWith(containerDropIn));
 
 /** Returns the paths in the order in which they must be removed. */
 function installedGuardFiles(unitDir: string): string[] {
-  const dropIns = [guardDropIn, databaseDropIn].flatMap((name) =>
+  const dropIns = [guardDropIn, databaseDropIn, containerDropIn].flatMap((name) =>
     unitsWithDropIn(unitDir, name).map((unit) => dropInPath(unitDir, unit, name)),
   );
   return [...dropIns, ...[join(unitDir, releaseUnit)].filter(existsSync)];

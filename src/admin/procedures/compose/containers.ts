@@ -5,14 +5,17 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { runtimePrefix } from '../../../core/base/compose-unit.ts';
+import { hasMarker, unmanagedMarker } from '../../../io/agents/start-markers.ts';
 import { readStart } from '../../../io/files/file-start.ts';
 import { replacePlainFile } from '../../../io/files/plain-file.ts';
+import { defaultDirectories } from '../../../protocol/directories.ts';
 import { composeOf, docker } from '../../../readiness/containers/compose-file.ts';
 import {
   ask,
   type Container,
   containerFault,
   type Engine,
+  findImage,
   listContainers,
   projectFilter,
   readProject,
@@ -29,6 +32,7 @@ export interface Managed {
   /** Waits this long, or until the engine reports a change. */
   pause(ms: number): Promise<unknown>;
   hasEngineProcess(): boolean;
+  isUnmanaged(): boolean;
 }
 
 export const runtimeName = (name: string): string => runtimePrefix + name;
@@ -42,12 +46,15 @@ export const managed = (name: string, file: string): Managed => ({
   folder: join('/run', runtimeName(name)),
   pause: delay,
   hasEngineProcess: () => allPids().some((pid) => readStart(`/proc/${pid}/comm`, 16) === 'dockerd\n'),
+  isUnmanaged: () => hasMarker(defaultDirectories.runDir, unmanagedMarker(`compose-${name}.service`)),
 });
 
 /** The cluster's timeout for the operation ends the wait long before. */
 const longMs = 600_000;
 const pollMs = 15_000;
 const silentPollsMax = 4;
+/** These override every `pull_policy`. */
+const presentImages = ['--no-build', '--pull', 'never'];
 const idsOf = (containers: readonly Container[]): string[] => containers.map(({ id }) => id);
 
 export const containersOf = (project: Managed): Promise<Container[]> =>
@@ -63,16 +70,23 @@ export async function disarm(project: Managed): Promise<Container[]> {
   return containers;
 }
 
+async function obtainMissingImages({ docker, compose }: Managed): Promise<void> {
+  for (const { name, image, isObtainable } of (await readProject(compose)).services)
+    for (const verb of isObtainable ? ['pull', 'build'] : [])
+      if ((await findImage(docker, image)) === undefined) await compose([verb, name], longMs);
+}
+
 /**
  * Docker restarts only a container that has run before, so no power cut finds one with its policy in force. Unlike an
  * override file, this keeps Compose's own choice of files, and does not recreate a container that is running.
  */
 export async function startContainers(project: Managed): Promise<void> {
   await disarm(project);
-  await ask(project.compose, ['up', '--no-start'], longMs);
+  const create = (): Promise<string> => ask(project.compose, ['up', '--no-start', ...presentImages], longMs);
+  await create().catch(() => obtainMissingImages(project).then(create));
   await disarm(project);
   // With --wait, Compose would take a completed container for a failure.
-  await ask(project.compose, ['up', '--detach', '--no-recreate', '--no-build', '--pull', 'never'], longMs);
+  await ask(project.compose, ['up', '--detach', '--no-recreate', ...presentImages], longMs);
 }
 
 /** Returns the fault that ends the unit. */
@@ -80,6 +94,7 @@ export async function watchContainers(project: Managed): Promise<string> {
   const configured = await readProject((args) => project.compose(args, longMs));
   let [silentPolls, wasFaulty] = [0, false];
   for (;;) {
+    while (project.isUnmanaged()) await project.pause(pollMs);
     const containers = await disarm(project).catch((error: Error) => error);
     silentPolls = containers instanceof Error ? silentPolls + 1 : 0;
     if (containers instanceof Error && silentPolls >= silentPollsMax) return containers.message;
@@ -109,11 +124,13 @@ export function pauseUntilEvent(name: string): Managed['pause'] {
   };
 }
 
-/** Compose finds the containers and their order by their labels, so the file may be broken or gone. */
+/** Only the file has the hooks. If it is broken or gone, Compose finds the containers and their order by their labels. */
 export async function stopContainers(project: Managed): Promise<void> {
   const running = async (): Promise<Container[]> => (await disarm(project)).filter(({ isRunning }) => isRunning);
   if ((await running()).length === 0) return;
-  await project.docker(['compose', '--project-name', project.name, 'stop'], longMs);
+  await ask(project.compose, ['stop'], longMs).catch(() =>
+    project.docker(['compose', '--project-name', project.name, 'stop'], longMs),
+  );
   const left = await running();
   if (left.length === 0) return;
   await project.docker(['stop', ...idsOf(left)], longMs);

@@ -4,12 +4,12 @@ import { dirname, join } from 'node:path';
 import { mayBeGenerated } from '../../../core/base/compose-unit.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeDurably, replaceDurably } from '../../../durable/files.ts';
+import { hasSystemd } from '../../../io/agents/unit-drop-in.ts';
 import { productFile } from '../../../io/system/product-files.ts';
-import { policyWarnings } from '../../../readiness/containers/check.ts';
 import { composeOf, unitProgram } from '../../../readiness/containers/compose-file.ts';
 import { ask, type Container, findImage, readProject } from '../../../readiness/containers/engine.ts';
+import { engineHost, stopStrays } from '../../../readiness/containers/strays.ts';
 import { isDockerStopped } from '../../../readiness/containers/workload.ts';
-import { parseProperties } from '../../../readiness/unit-properties.ts';
 import { entriesOf, expandWildcards, textOf } from '../../../readiness/units/unit-files.ts';
 import { escaped } from '../../local/unit-file.ts';
 import {
@@ -41,8 +41,9 @@ After=docker.service
 Type=exec
 WorkingDirectory=-${dirname(file).replaceAll('%', '%%')}
 RuntimeDirectory=${runtimeName(name)}
-ExecStartPre=${command('start')}
-ExecStart=${command('watch')}
+# Under SELinux, Node.js cannot run if systemd starts it directly.
+ExecStartPre=/usr/bin/env ${command('start')}
+ExecStart=/usr/bin/env ${command('watch')}
 # A failed unit counts as stopped. So once there are containers, this repeats a stop that has crashed or cannot run.
 ExecStopPost=/bin/sh -c 'until "$$@" || test ! -e "$$RUNTIME_DIRECTORY/containers"; do sleep 1; done' sh ${command('stop')}
 TimeoutSec=infinity
@@ -101,11 +102,7 @@ export async function surveyUnit(run: RunProgram, unitDir: string, name: string)
     const written = entriesOf(unitDir).find((unit) => generated(unitDir, unit)?.file === name);
     return written ? readUnit(run, written) : attempt(name, () => surveyProject(run, unitDir, name));
   }
-  const unit = await readUnit(run, name);
-  if (!unit.ok || unit.value.load !== 'loaded') return unit;
-  const shown = await run(['systemctl', 'show', '--', unit.value.id]);
-  const warnings = shown.ok ? await policyWarnings(parseProperties(shown.value)) : [];
-  return warnings.length === 0 ? unit : success({ ...unit.value, warnings });
+  return readUnit(run, name);
 }
 
 export async function surveyUnits(
@@ -125,12 +122,12 @@ export const writeUnit = (run: RunProgram, unitDir: string, project: NewProject)
     return runEach(run, [reload]);
   });
 
-/** Stops the containers that were started before their unit existed. It does nothing for other units. */
-export async function stopEarlierContainers(unitDir: string, unit: string): Promise<Result<void>> {
+/** Stops the containers that were started without their unit, or that its stop has left running. */
+export function stopEarlierContainers(unitDir: string, unit: string, runDir = ''): Promise<Result<void>> {
   const found = generated(unitDir, unit);
-  if (found === undefined) return done;
-  return attempt(found.file, async () => {
-    if (!(await isDockerStopped())) await stopContainers(managed(found.name, found.file));
+  return attempt(found?.file ?? unit, async () => {
+    if (found !== undefined && !(await isDockerStopped())) await stopContainers(managed(found.name, found.file));
+    if (hasSystemd(runDir)) await stopStrays(engineHost(runDir), { only: unit });
     return done;
   });
 }

@@ -177,7 +177,7 @@ export class HostChanges {
     );
     let released = await this.#change({ units: [...own, ...lasting] }, commands);
     for (const { id } of own.toReversed())
-      if (released.ok) released = await stopEarlierContainers(this.#places.unitDir, id);
+      if (released.ok) released = await stopEarlierContainers(this.#places.unitDir, id, this.#places.runDir);
     for (const { id } of units.value) await this.#run(systemctl('reset-failed', id));
     return released;
   }

@@ -40,7 +40,7 @@ export interface UnitFacts {
   readonly triggeredBy: string;
   /** Debian's postgresql.service, which runs no server itself. */
   readonly isUmbrella?: boolean;
-  /** For the plan, such as a restart policy of its containers. */
+  /** For the plan, such as a missing image. */
   readonly warnings?: readonly string[];
   /** The unit does not exist yet, and will be written for this Compose project. */
   readonly project?: NewProject;

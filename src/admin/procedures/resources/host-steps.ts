@@ -134,7 +134,7 @@ export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
       const facts = await readUnit(run, unit);
       if (!facts.ok) return facts;
       const stopped = await runEach(run, facts.value.isActive ? [systemctl('stop', unit)] : []);
-      const own = stopped.ok ? await stopEarlierContainers(unitDir, unit) : stopped;
+      const own = stopped.ok ? await stopEarlierContainers(unitDir, unit, runDir) : stopped;
       const triggered = own.ok ? await runningTriggered(run, [facts.value]) : own;
       if (!triggered.ok) return triggered;
       await run(systemctl('reset-failed', unit));

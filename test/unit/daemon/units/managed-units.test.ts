@@ -236,3 +236,13 @@ it('exchanges the texts of release 1.2.0', async () => {
   await pass(1);
   expect(await answer).toMatchObject({ value: { peer: { state: 'applied' } } });
 });
+
+it('marks the unit of a Compose project for as long as it is unmanaged', () => {
+  const one = new TestNode();
+  const isMarked = () => existsSync(join(markerDirectory(one.runDir), 'compose-wiki.service.unmanaged'));
+  const configuration = { resources: [{ ...resource, args: ['compose-wiki'] }] };
+  one.become({ configuration, ownership: 'running', unmanaged: {} });
+  expect(isMarked()).toBe(true);
+  one.become({ unmanaged: undefined });
+  expect(isMarked()).toBe(false);
+});

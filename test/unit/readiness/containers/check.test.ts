@@ -2,18 +2,18 @@ import { chmodSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { CheckContext } from '../../../../src/readiness/check.ts';
-import { containersCheck, imagesCheck, policyWarnings } from '../../../../src/readiness/containers/check.ts';
+import { containersCheck, imagesCheck } from '../../../../src/readiness/containers/check.ts';
 import { untrustedPath } from '../../../../src/readiness/containers/compose-file.ts';
 import { projectOfRun } from '../../../../src/readiness/containers/workload.ts';
 import { parseProperties, type showUnits } from '../../../../src/readiness/unit-properties.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
-import { contextOf, propertiesOf, put, said, serviceOf } from '../units/fixture.ts';
+import { contextOf, put, said, serviceOf } from '../units/fixture.ts';
 import { type FakeContainer, idOf, inspected } from './engine-answers.ts';
 
 interface Scene {
   readonly web?: object;
   readonly containers?: readonly FakeContainer[];
-  /** The ID and the size. */
+  /** The ID, the size, the time and the layers. */
   readonly image?: string;
   readonly isActive?: boolean;
   readonly isDockerStopped?: boolean;
@@ -24,7 +24,7 @@ interface Scene {
 }
 
 function host(scene: Scene, more: Partial<CheckContext> = {}) {
-  const { web = {}, containers = [], image = 'sha256:aaaa 5000', isActive = false } = scene;
+  const { web = {}, containers = [], image = 'sha256:aaaa 5000 2026-01-01 [sha256:1]', isActive = false } = scene;
   const folder = temporaryDirectory(0o777);
   put(join(folder, 'config'), JSON.stringify({ name: 'wiki', services: { web: { image: 'wiki:1', ...web } } }));
   put(join(folder, 'ps'), containers.map(idOf).join('\n'));
@@ -35,7 +35,7 @@ case "$*" in
   *config*) ${scene.isBroken ? 'echo "no configuration file provided" >&2; exit 14' : `cat ${folder}/config`};;
   ps*) cat ${folder}/ps;;
   container*) cat ${folder}/inspect;;
-  image*) ${image === '' ? 'echo "Error: No such image: wiki:1" >&2; exit 1' : `echo ${image}`};;
+  image*) ${image === '' ? 'echo "Error: No such image: wiki:1" >&2; exit 1' : `echo '${image}'`};;
 esac`;
   for (const name of ['docker', 'podman']) put(join(folder, name), script, 0o755);
   const state = `ActiveState=${isActive ? 'active' : 'inactive'}`;
@@ -51,7 +51,6 @@ esac`;
   ];
   return {
     folder,
-    lines,
     containers: async () => containersCheck(show).run(context),
     images: async () => imagesCheck(show).run(context),
     calls: () => (existsSync(join(folder, 'calls')) ? readFileSync(join(folder, 'calls'), 'utf8') : ''),
@@ -60,26 +59,9 @@ esac`;
 
 describe('the containers of a unit', () => {
   it('have no finding on a sound pair', async () => {
-    const stopped = host({ containers: [{ service: 'web', state: 'exited' }] });
+    const stopped = host({ web: { restart: 'always' }, containers: [{ service: 'web', state: 'exited' }] });
     for (const one of [stopped, host({ isActive: true, containers: [{ service: 'web' }] })])
       expect(await one.containers()).toMatchObject({ checked: [{ what: 'containers' }], findings: [] });
-  });
-
-  it.each([
-    [{ restart: 'unless-stopped' }, 'unless-stopped'],
-    [{ restart: 'on-failure:3' }, 'on-failure:3'],
-    [{ restart: 'no', deploy: { restart_policy: { condition: 'any' } } }, 'always'],
-  ])('name the restart policy of %j, also for a plan', async (web, policy) => {
-    const one = host({ web });
-    expect(said(await one.containers())).toMatch(
-      `warning: shop.service has a container with the restart policy ${policy}.`,
-    );
-    expect(await policyWarnings(propertiesOf(...one.lines))).toEqual([expect.stringContaining(policy)]);
-  });
-
-  it('name the policy that a container has kept after its file was corrected', async () => {
-    const one = host({ containers: [{ service: 'web', state: 'exited', policy: 'always' }] });
-    expect(said(await one.containers())).toMatch('Run: docker update --restart=no wiki-web-1');
   });
 
   it('name a second copy on the passive host, unless the unit has begun to start', async () => {
@@ -142,9 +124,11 @@ describe('the images of a unit', () => {
   });
 
   it.each([
-    ['sha256:aaaa 5000', /^$/],
-    ['sha256:bbbb 5002', /^note: The image wiki:1 differs between the hosts \(aaaa and bbbb\)/],
-    ['sha256:bbbb 9000', /^warning: .* another version would run/],
+    ['sha256:aaaa 5000 2026-01-01 [sha256:1]', /^$/],
+    // Docker's other image store reports another ID and size.
+    ['sha256:bbbb 2000 2026-01-01 [sha256:1]', /^$/],
+    ['sha256:bbbb 5002 2026-01-02 [sha256:1]', /^note: The image wiki:1 differs between the hosts \(aaaa and bbbb\)/],
+    ['sha256:bbbb 9000 2026-01-01 [sha256:1 sha256:2]', /^warning: .* another version would run/],
   ])("are compared with the peer's: %s", async (image, expected) => {
     const { forPeer } = await host({}).images();
     expect(said(await host({ image }, { fromPeer: forPeer }).images())).toMatch(expected);

@@ -4,6 +4,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { applyGuard } from '../../../../../src/admin/local/unit-guard/apply.ts';
 import { markerOf } from '../../../../../src/io/agents/start-markers.ts';
 import { parseUnitDefinition } from '../../../../../src/io/agents/unit-definition.ts';
+import { containerUnits } from '../../../../../src/io/agents/unit-drop-in.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 
 let root: string;
@@ -45,6 +46,7 @@ function apply(agents: string[], { serial = 1, isOn = true, isShared = false, ha
       runtimeUnitDir: at('run'),
       program: '/p',
       manager,
+      enginesOf: async (units) => units.map((unit) => (unit.startsWith('wiki') ? ['docker'] : [])),
       systemd: { root, run: vi.fn() },
     },
   );
@@ -163,4 +165,14 @@ it('guards the unit of an init script, which systemd can start whatever the scri
 it('leaves a clone free to run on both nodes', async () => {
   expect((await apply(['systemd:web'], { isShared: true })).units).toEqual([]);
   expect(guards()).toEqual({});
+});
+
+it('lists the units with containers for their engine, also without the guard, but no clone', async () => {
+  mkdirSync(at('systemd/system'), { recursive: true });
+  const listed = (engine: string) => Object.fromEntries(containerUnits(at('heartbeat'), engine, at('etc')));
+  shown['job.timer'] = 'Triggers=wiki.service';
+  await apply(['systemd:web', 'systemd:job.timer'], { isOn: false });
+  expect([listed('docker'), listed('podman')]).toEqual([{ 'wiki.service': ['job.timer', 'wiki.service'] }, {}]);
+  await apply(['systemd:wiki'], { isOn: false, isShared: true });
+  expect(readdirSync(at('etc'))).toEqual([]);
 });

@@ -17,7 +17,7 @@ function apply(hasDatabase = true) {
   const manager = { definition: vi.fn(), reload: async () => systemd.jobs.push('reload') > 0 };
   return applyGuard(
     { haDir: root, stateDir: root, runDir: root, setting: { serial: 0, isOn: false }, resources: [], hasDatabase },
-    { initDir: root, ocfRoot: root, unitDir, runtimeUnitDir: root, program: '/p', manager, systemd },
+    { initDir: root, ocfRoot: root, unitDir, runtimeUnitDir: root, program: '/p', manager, systemd, enginesOf: async () => [] },
   );
 }
 

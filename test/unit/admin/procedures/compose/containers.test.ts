@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import {
   type Managed,
   markReleased,
@@ -16,7 +16,7 @@ const printed = (output: string): ProgramEnd => ({ kind: 'exited', exitCode: 0, 
 
 /** An engine whose `compose stop` misses the containers of `compose run`. `onPause` ends a wait by throwing. */
 function engineWith(services: Record<string, object>, containers: FakeContainer[], onPause = (): void => {}) {
-  const state = { startedWith: [] as string[], isSilent: false, isStuck: false, isAlive: true };
+  const state = { startedWith: [] as string[], isSilent: false, isStuck: false, isAlive: true, isUnmanaged: false };
   const stop = (ones: readonly FakeContainer[]): void => {
     for (const one of state.isStuck ? [] : ones) one.state = 'exited';
   };
@@ -25,6 +25,7 @@ function engineWith(services: Record<string, object>, containers: FakeContainer[
     folder: temporaryDirectory(),
     pause: async () => onPause(),
     hasEngineProcess: () => state.isAlive,
+    isUnmanaged: () => state.isUnmanaged,
     async docker(args) {
       if (state.isSilent) return { kind: 'timeout' };
       const named = containers.filter((one) => args.includes(idOf(one)));
@@ -53,6 +54,38 @@ it('starts no container before every restart policy is off', async () => {
   const { project, state } = engineWith({}, [{ service: 'old', state: 'exited', policy: 'always' }]);
   await startContainers(project);
   expect(state.startedWith).toEqual(['no', 'no']);
+});
+
+describe('a start', () => {
+  /** Returns the calls of a Compose that fails like the real one if an image is missing, or if it needs the registry. */
+  async function callsWith(images: Set<string>): Promise<string[]> {
+    const services = { web: { image: 'web', pull_policy: 'always' }, app: { image: 'app', build: {} } };
+    const { project } = engineWith(services, []);
+    const refused: ProgramEnd = { kind: 'exited', exitCode: 1, output: '', errorOutput: 'No such image' };
+    const calls: string[] = [];
+    await startContainers({
+      ...project,
+      docker: async (args) => (args[0] === 'image' && !images.has(args.at(-1)!) ? refused : project.docker(args)),
+      async compose(args) {
+        if (args[0] !== 'config') calls.push(args.slice(0, 2).join(' '));
+        if (args[0] === 'build') images.add(args[1]!);
+        const isLocal = args.join(' ').includes('--no-build --pull never') && images.size === 2;
+        return args[0] === 'pull' || (args[0] === 'up' && !isLocal) ? refused : project.compose(args);
+      },
+    });
+    return calls;
+  }
+
+  it('neither pulls nor builds an image that is present', async () => {
+    expect(await callsWith(new Set(['web', 'app']))).toEqual(['up --no-start', 'up --detach']);
+  });
+
+  it('obtains only a missing image', async () => {
+    expect((await callsWith(new Set(['web']))).filter((call) => !call.startsWith('up'))).toEqual([
+      'pull app',
+      'build app',
+    ]);
+  });
 });
 
 describe.concurrent('the unit', () => {
@@ -85,6 +118,17 @@ describe.concurrent('the unit', () => {
     expect(await watchContainers(project)).toMatch('does not answer');
   });
 
+  it('leaves an unmanaged project alone, and judges it afterwards', async () => {
+    const container = { service: 'web', state: 'exited', exitCode: 1, policy: 'always' };
+    const policies: string[] = [];
+    const { project, state } = engineWith({ web: {} }, [container], () => {
+      state.isUnmanaged = policies.push(container.policy) < 2;
+    });
+    state.isUnmanaged = true;
+    expect(await watchContainers(project)).toMatch('has exited with 1');
+    expect(policies).toEqual(['always', 'always']);
+  });
+
   it('turns off the policy of a container that was recreated by hand', async () => {
     const container = { service: 'job', policy: 'always' };
     await verdictOn({ job: {} }, container);
@@ -98,6 +142,18 @@ describe('a stop', () => {
     await stopForCertain(engineWith({}, containers).project, healthy);
     expect(containers.map(({ state }) => state)).toEqual(['exited', 'exited']);
   });
+
+  it.each([false, true])(
+    'uses the file for its hooks, and the name only if the file is broken: %s',
+    async (isBroken) => {
+      const { project } = engineWith({}, [{ service: 'web' }]);
+      const [docker, compose] = [vi.fn(project.docker), vi.fn(project.compose)];
+      if (isBroken) compose.mockRejectedValue(new Error('no file'));
+      await stopForCertain({ ...project, docker, compose }, healthy);
+      expect(compose.mock.calls.map(([args]) => args)).toEqual([['stop']]);
+      expect(docker.mock.calls.some(([args]) => args[0] === 'compose')).toBe(isBroken);
+    },
+  );
 
   it('does not end while a container runs', async () => {
     let pauses = 0;

@@ -1,0 +1,121 @@
+/**
+ * Derives from a unit's commands which containers belong to it. It runs no program, so it also works before the engine
+ * has started, and while the project is on a volume of the peer.
+ */
+import { basename, dirname, resolve } from 'node:path';
+import { mayRunContainers } from '../../io/system/listening-ports.ts';
+import { afterLinks } from '../links.ts';
+import { propertyOf, type UnitProperties } from '../unit-properties.ts';
+import { type Command, commandsOf, environmentOf, scriptOf, scriptTextOf } from '../units/commands.ts';
+import { literalPattern, splitWords, textOf } from '../units/unit-files.ts';
+import { projectFiles, unitProgram, untrustedPath } from './compose-file.ts';
+import { type Identity, label, projectFilter } from './engine.ts';
+import { projectOfRun } from './workload.ts';
+
+export interface Claim {
+  readonly program: string;
+  /** It selects at least the claimed containers. */
+  readonly filter: string;
+  owns(container: Identity, all: readonly Identity[]): boolean;
+}
+
+type Variables = Readonly<Record<string, string>>;
+
+const valuesOf = (words: readonly string[], option: RegExp): string[] =>
+  words.flatMap((word) => word.split(/(?<=^-[\w-]+)=/)).filter((_, at, all) => option.test(all[at - 1] ?? ''));
+const engineProgram = /^(docker|podman)(-compose)?$/;
+/** These words select another engine, or something else than containers. */
+const otherTarget = /^(-H|--(host|context|root|url|remote|connection)|exec|pod|kube|machine)(=|$)/;
+const takesValue = /^(-t|--(timeout|pull|scale|wait-timeout|exit-code-from|no-attach|detach-keys))$/;
+
+/** Compose identifies a project by its name, but unrelated projects in folders such as `docker` share theirs. */
+function composeClaim(program: string, options: string[], chosen: string[], cwd: string, env: Variables): Claim {
+  const given = valuesOf(options, /^(-f|--file)$/);
+  const named = (given[0] ? given : (env['COMPOSE_FILE']?.split(':') ?? [])).map((file) => resolve(cwd, file));
+  const folder = resolve(cwd, valuesOf(options, /^--project-directory$/)[0] ?? dirname(named[0] ?? './.env'));
+  const files = named[0] ? named : projectFiles.map((file) => resolve(folder, file));
+  const settings = [resolve(folder, '.env'), ...valuesOf(options, /^--env-file$/).map((file) => resolve(cwd, file))];
+  const text = [...settings, ...files].map(textOf).join('\n');
+  const [fixed = env['COMPOSE_PROJECT_NAME']] = valuesOf(options, /^(-p|--project-name)$/);
+  const declared = /^(?:name:|COMPOSE_PROJECT_NAME=)[ "']*([^\s"']+)/m.exec(text)?.[1];
+  const name =
+    fixed ??
+    declared ??
+    basename(folder)
+      .toLowerCase()
+      .replace(/[^\w-]/g, '');
+  const isCertain = fixed !== undefined || (text.trim() !== '' && !name.includes('$'));
+  const isInProject = ({ labels, service }: Identity): boolean => {
+    const [first = ''] = (labels[`${label}.project.config_files`] ?? '').split(',');
+    const origin = afterLinks(resolve('/', labels[`${label}.project.working_dir`] ?? '', first), []);
+    const isFromFiles = files.some((file) => afterLinks(file, []) === origin);
+    if (labels[`${label}.project`] !== name) return isFromFiles && !isCertain;
+    return isFromFiles || new RegExp(`^ +["']?${literalPattern(service)}["']?:`, 'm').test(text);
+  };
+  const startedAmong = (all: readonly Identity[]): Set<string> => {
+    const started = new Set(chosen);
+    for (const service of started)
+      for (const { labels } of all.filter((one) => one.service === service && isInProject(one)))
+        for (const needed of labels[`${label}.depends_on`]?.match(/[\w.-]+(?=:service_)/g) ?? []) started.add(needed);
+    return started;
+  };
+  const owns: Claim['owns'] = (one, all) => isInProject(one) && (!chosen[0] || startedAmong(all).has(one.service));
+  return { program, filter: `label=${label}.project`, owns };
+}
+
+function claimsOfWords([file = '', ...args]: string[], cwd: string, env: Variables, isJob: boolean): Claim[] {
+  const at = args.findIndex((word) => /^(up|start|run)$/.test(word));
+  const [options, rest] = [args.slice(0, at), args.slice(at + 1)];
+  const [, program, isCompose = options.includes('compose')] = engineProgram.exec(basename(file)) ?? [];
+  const isOther = options.some((word) => otherTarget.test(word));
+  // A job, such as a backup, only starts again what it has stopped.
+  if (program === undefined || at < 0 || isOther || (args[at] === 'run' ? isCompose : isJob)) return [];
+  const operands = rest.filter((word, index) => /^\w[\w.-]*$/.test(word) && !takesValue.test(rest[index - 1] ?? ''));
+  if (isCompose) return [composeClaim(program, options, operands, cwd, env)];
+  const byName = (name: string): Claim => ({ program, filter: `name=${name}`, owns: (one) => one.name === name });
+  if (args[at] === 'start') return operands.map(byName);
+  const { name, services: [{ image = '', policy = 'no' } = {}] = [] } = projectOfRun(rest) ?? {};
+  if (name) return [byName(name)];
+  // The engine gives a container without --name one such as `happy_turing`.
+  const owns: Claim['owns'] = (one) =>
+    /^[a-z]+_[a-z]+\d?$/.test(one.name) && one.image === image && one.policy !== 'no';
+  return policy === 'no' ? [] : [{ program, filter: 'name=_', owns }];
+}
+
+/** Returns the simple commands of a shell script that no other user can change, or else the command itself. */
+function linesOf(command: Command): string[][] {
+  const { program, args } = command;
+  const script = scriptOf(command) ?? program;
+  const isInline = /sh$/.test(program) && /^-\w*c$/.test(args[0] ?? '');
+  const text = isInline ? (args[1] ?? '') : scriptTextOf(command);
+  if (!/docker|podman/.test(text) || engineProgram.test(basename(program))) return [[program, ...args]];
+  if (!isInline && untrustedPath(script) !== undefined) return [];
+  const plain = text.replaceAll('\\\n', ' ').replace(/\$\(dirname "?\$0"?\)/g, () => dirname(script));
+  return plain.split(/\n|;|&&|\|/).map(splitWords);
+}
+
+export function claimsOf(properties: UnitProperties): Claim[] {
+  const env = environmentOf(properties);
+  const isJob = propertyOf(properties, 'Type') === 'oneshot' && propertyOf(properties, 'RemainAfterExit') !== 'yes';
+  const claimsIn = (command: Command): Claim[] => {
+    const [first, , name = ''] = command.args;
+    if (first?.endsWith(`/dist/bin/${unitProgram}`))
+      return [
+        { program: 'docker', filter: projectFilter(name), owns: (one) => one.labels[`${label}.project`] === name },
+      ];
+    let cwd = /\/.*/.exec(propertyOf(properties, 'WorkingDirectory'))?.[0] ?? '/';
+    return linesOf(command).flatMap((line) => {
+      const words = line.slice(line.findIndex((word) => !/^(exec|(\S*\/)?env)$/.test(word)));
+      if (words[0] === 'cd') cwd = resolve(cwd, words[1] ?? '');
+      return claimsOfWords(words, cwd, env, isJob);
+    });
+  };
+  const main = commandsOf(properties, 'ExecStart').flatMap(claimsIn);
+  // A main process such as `docker compose logs --follow` only waits for the containers.
+  const all =
+    main[0] || !mayRunContainers(properties) ? main : commandsOf(properties, 'ExecStartPre').flatMap(claimsIn);
+  // Only root's local engines are asked, where another container may have the same name.
+  const host = env['DOCKER_HOST'] ?? env['DOCKER_CONTEXT'] ?? env['CONTAINER_HOST'] ?? 'default';
+  if (!/^(default|unix:\/\/(\/var)?\/run\/docker.sock)$/.test(host)) return [];
+  return all.filter(({ program }) => program === 'docker' || /^(root|0|)$/.test(propertyOf(properties, 'User')));
+}
