@@ -3,7 +3,8 @@ import type { MessageTable } from './template.ts';
 
 const secondCopy = {
   what: '{unit} runs on {node} although the cluster has not started it there, so it may be running on both nodes.',
-  meaning: 'Two copies can damage shared or replicated data. The cluster neither monitors nor stops this copy.',
+  meaning:
+    'Two copies can damage shared or replicated data. The cluster stops this copy only if the unit guard is on and the peer runs the unit.',
 };
 
 export const unitGuardMessages = {

@@ -48,7 +48,7 @@ export function upgradeReport(
   const isChosen = (name: string): boolean => attributes.hidden.has(name) || attributes.peerHidden.has(name);
   const units = servicesOf(node).flatMap(({ unit }) => unit ?? []);
   const isLacking: Record<Feature, boolean> = {
-    guard: unitGuard?.isChosen === false,
+    guard: unitGuard?.isChosen === false && !unitGuard.isOn,
     health: !isChosen(settingAttribute),
     requests: !isChosen('#host-requests') && units.some((unit) => unit.endsWith('.service')),
     rehearsal: rehearsal?.isChosen === false && units.length > 0,

@@ -12,7 +12,7 @@ import { type GuardUpdateParts, GuardUpdates } from './guard-updates.ts';
 import { MarkerUpdates } from './marker-updates.ts';
 import { type UnitAlarmParts, UnitAlarms } from './unit-alarms.ts';
 import type { UnitPrograms } from './unit-programs.ts';
-import { hasDatabase, startRulesOf, unitResourcesOf } from './unit-resources.ts';
+import { hasDatabase, runsAtPeer, startRulesOf, unitResourcesOf } from './unit-resources.ts';
 
 export interface ManagedUnitParts extends Pick<UnitAlarmParts, 'clock' | 'log'>, Pick<GuardUpdateParts, 'directories'> {
   readonly engine: Pick<Engine, 'node'>;
@@ -46,7 +46,8 @@ export class ManagedUnits {
       hasDatabase: () => hasDatabase(engine.node),
       changed: () => this.afterStep(),
     });
-    this.alarms = new UnitAlarms({ ...parts, self: channel.self, updates: this.guard });
+    const isAtPeer = (marker: string): boolean => runsAtPeer(engine.node, marker);
+    this.alarms = new UnitAlarms({ ...parts, self: channel.self, updates: this.guard, isAtPeer });
   }
 
   /** Called once the node has booted. */

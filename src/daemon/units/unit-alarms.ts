@@ -11,7 +11,8 @@ import type { StartRule } from './unit-resources.ts';
 export interface UnitAlarmParts {
   readonly self: string;
   readonly updates: GuardUpdates;
-  readonly programs: Pick<UnitPrograms, 'findRunning'>;
+  readonly programs: Pick<UnitPrograms, 'findRunning' | 'stop'>;
+  isAtPeer(marker: string): boolean;
   readonly clock: Pick<Clock, 'nowUs'>;
   readonly activity: Pick<Activity, 'noteChange'>;
   readonly log: Pick<Log, 'write'>;
@@ -46,13 +47,17 @@ export class UnitAlarms {
     this.#raise();
   }
 
-  /** Asks systemd whether a unit runs that the cluster takes for stopped on this node. */
+  /** Asks systemd whether a unit runs that the cluster takes for stopped on this node, and stops a second copy. */
   async search(): Promise<void> {
     if (this.#searched !== undefined) return;
     this.#searched = [...this.#refused];
     const found = await this.#parts.programs.findRunning(this.#searched);
     this.#running = this.#searched.filter((unit) => (found ?? this.#running).includes(unit));
     this.#searched = undefined;
+    const { updates, programs, isAtPeer } = this.#parts;
+    // A copy that the peer does not run may be an administrator's last resort.
+    for (const { unit, markers } of updates.setting.current.isOn ? (updates.applied?.units ?? []) : [])
+      if (this.#running.includes(unit) && markers.some(isAtPeer)) programs.stop(unit);
     this.#raise();
   }
 

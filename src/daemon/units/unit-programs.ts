@@ -16,6 +16,7 @@ export interface UnitPrograms {
   applyGuard(request: GuardRequest): Promise<Result<GuardResult>>;
   /** Returns some of the units that run, or undefined if systemd does not answer. */
   findRunning(units: readonly string[]): Promise<string[] | undefined>;
+  stop(unit: string): void;
 }
 
 const resultBytesMax = 4 << 20;
@@ -42,6 +43,8 @@ export function unitPrograms(host: Pick<AgentHost, 'runHook'>): UnitPrograms {
         return failure('unit-guard-failed', { reason: (error as Error).message });
       }
     },
+    stop: (unit) =>
+      void run({ file: '/bin/systemctl', args: ['stop', '--no-block', '--', unit], timeoutMs: listTimeoutMs }),
     async findRunning(units) {
       const found: string[] = [];
       // The outcome of a hook has one line of its output, so each call finds one unit.

@@ -65,6 +65,14 @@ export function startRulesOf(node: NodeState): Map<string, StartRule> {
   return rules;
 }
 
+export const runsAtPeer = (node: NodeState, marker: string): boolean =>
+  node.peer.presence === 'up' &&
+  node.groups.some(
+    (group) =>
+      peerStatementOf(node, group)?.ownership === 'running' &&
+      markedIn(withWithheld(node, group)).some((one) => one.marker === marker),
+  );
+
 function isLeftToAdministrator(node: NodeState, group: GroupState): boolean {
   const isUnmanagedAtPeer = node.peer.presence === 'up' && peerStatementOf(node, group)?.unmanaged === true;
   return isUnmanaged(node, group) || group.unmanaged !== undefined || isUnmanagedAtPeer;

@@ -9,22 +9,23 @@ export function upgradedPairStory(site: Site, previous: string): Story {
   const doctor = async (): Promise<string> => (await node2.run(['crm', 'doctor'])).stdout;
   const mainPid = (): Promise<string> => systemctl(node1, 'show', '-P', 'MainPID', 'nginx');
   return {
-    'a second copy raises an alarm on both nodes, and the doctor names the command': async () => {
+    'the upgrade turns the guard on, which stops a second copy': async () => {
       await site.install(previous);
       await init(site, 'crm', ['nginx']);
-      await site.upgradeRunning(node2, 180_000);
-      await until('the doctor names the command', async () => /pairbeat guard-units/.test(await doctor()));
       await serves(node1, ['nginx']);
+      await site.upgradeRunning(node2, 180_000);
+      await until('node2 is guarded', async () => /Pairbeat/.test(await systemctl(node2, 'cat', 'nginx')));
+      await node2.must(['install', '-D', '/dev/null', '/run/heartbeat/started-on-this-node-by-pairbeat/nginx.service']);
       assert.ok(await starts(node2, 'nginx'));
-      for (const host of site.hosts)
-        await until('the alarm', async () => /nginx.service runs on node2 although/.test(await statusOn(host)));
-      await systemctl(node2, 'stop', 'nginx');
-      await until('the alarm ends', async () => !/although/.test(await statusOn(node1)));
+      await until(
+        'the copy has stopped',
+        async () => (await node2.run(['systemctl', 'is-active', 'nginx'])).code !== 0,
+      );
+      await until('the alarm ends', async () => !/although/.test(await statusOn(node2)));
     },
     'the peer adopts the setting after its upgrade, and nothing restarts': async () => {
       const before = await mainPid();
-      assert.match(await pairbeat(node2, 'guard-units'), /earlier\srelease/);
-      assert.equal(await starts(node2, 'nginx'), false);
+      await until('the guard refuses a start', async () => !(await starts(node2, 'nginx')));
       assert.doesNotMatch(await doctor(), /guard-units/);
       await site.upgradeRunning(node1, 180_000);
       await until('node1 is guarded', async () =>

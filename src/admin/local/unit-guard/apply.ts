@@ -20,7 +20,7 @@ import { readPlainFile } from '../../../io/files/plain-file.ts';
 import type { ServiceManager, UnitDefinition } from '../../../ports/service-manager.ts';
 import type { Systemd } from '../../../postgresql/units/systemctl.ts';
 import { databaseGuard } from './database-guard.ts';
-import { containerFiles, type GuardPlaces, guardChanges, guardFiles, isGuardInstalled } from './guard-files.ts';
+import { containerFiles, type GuardPlaces, guardChanges, guardFiles } from './guard-files.ts';
 import { surveyUnits } from './survey.ts';
 
 export interface GuardMachine extends Omit<AgentDirectories, 'haDir'>, Pick<GuardPlaces, 'unitDir' | 'program'> {
@@ -35,7 +35,7 @@ export interface GuardMachine extends Omit<AgentDirectories, 'haDir'>, Pick<Guar
 export async function applyGuard(request: GuardRequest, machine: GuardMachine): Promise<GuardResult> {
   const { manager, unitDir, runtimeUnitDir } = machine;
   const places = { ...request, ...machine };
-  const setting = storeSetting(request, unitDir);
+  const setting = storeSetting(request);
   if (request.resources === 'unknown') return { setting, units: [], earlyStarts: [], unordered: [] };
   const { controlled, ...found } = await surveyUnits(request.resources, places, async (unit) => {
     const definition = await manager.definition(unit);
@@ -62,11 +62,11 @@ export async function applyGuard(request: GuardRequest, machine: GuardMachine): 
   return { setting, ...found };
 }
 
-/** Returns the newer of the requested and the stored setting. The loss of the record does not turn the guard off. */
-function storeSetting({ stateDir, setting }: GuardRequest, unitDir: string): GuardSetting {
+/** Returns the newer of the requested and the stored setting. The guard is on until a command turns it off. */
+function storeSetting({ stateDir, setting }: GuardRequest): GuardSetting {
   const path = join(stateDir, 'unit-guard.json');
   const parsed = parseGuardSetting(readPlainFile(path, 4096)?.toString() ?? '');
-  const stored = parsed.ok ? parsed.value : { serial: 0, isOn: isGuardInstalled(unitDir) };
+  const stored = parsed.ok ? parsed.value : { serial: 0, isOn: true };
   const newer = newerSetting(stored, setting);
   if (newer !== stored) replaceDurably(path, `${JSON.stringify(newer)}\n`, 0o644);
   return newer;

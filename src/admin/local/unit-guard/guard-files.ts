@@ -93,10 +93,6 @@ ${engine === 'podman' ? `ExecStartPost=${command}\n` : ''}`;
   });
 }
 
-/** The drop-ins for PostgreSQL and for containers do not depend on the setting. */
-export const isGuardInstalled = (unitDir: string): boolean =>
-  installedGuardFiles(unitDir).some((path) => !path.endsWith(databaseDropIn) && !path.endsWith(containerDropIn));
-
 /** Returns the paths in the order in which they must be removed. */
 function installedGuardFiles(unitDir: string): string[] {
   const dropIns = [guardDropIn, databaseDropIn, containerDropIn].flatMap((name) =>

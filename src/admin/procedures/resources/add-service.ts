@@ -199,7 +199,6 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       ...withChoiceHint(surveys.value.flatMap(({ dataChoices = [] }) => dataChoices)),
       ...(status.ok && status.value.protection.state === 'UNPROTECTED' ? [unprotectedText] : []),
       ...(reservedIds.includes(name) ? [`To take it out again, run "pairbeat remove service ${name}".`] : []),
-      ...new Set(surveys.value.flatMap(freeTriggers).map((one) => `${one.id} must stay stopped on the passive host.`)),
       ...new Set(surveys.value.flatMap(({ doubtfulPorts }) => udpWarnings(unit, doubtfulPorts))),
       ...(status.ok && status.value.unitGuard?.isOn === false
         ? ['The unit guard is off, so the unit can be started outside the cluster. "pairbeat guard-units" turns it on.']

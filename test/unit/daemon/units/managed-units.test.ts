@@ -30,6 +30,7 @@ class TestNode {
   isSystemdBroken = false;
   areDropInsRefused = false;
   stored = initialSetting;
+  readonly stopped: string[] = [];
   running = async (): Promise<string[] | undefined> => [];
   readonly units: ManagedUnits = new ManagedUnits({
     engine: this as never,
@@ -40,6 +41,7 @@ class TestNode {
     channel: this.link.channel,
     programs: {
       findRunning: () => this.running(),
+      stop: (unit) => void this.stopped.push(unit),
       applyGuard: async ({ setting: requested, resources }) => {
         const setting = newerSetting(this.stored, requested);
         const isBroken = this.isSystemdBroken || (this.areDropInsRefused && setting.isOn);
@@ -163,6 +165,17 @@ it('raises an alarm for a second copy, and keeps it while systemd is silent', as
   one.running = async () => [];
   await pass(15);
   expect(one.alarms()).toEqual([]);
+});
+
+it.each([
+  { isOn: true, ownership: 'running', stopped: ['web.service'] },
+  { isOn: true, ownership: 'stopped', stopped: [] },
+  { isOn: false, ownership: 'running', stopped: [] },
+])('stops a copy only under the guard, and if the peer runs the unit: %j', async ({ isOn, ownership, stopped }) => {
+  const one = new TestNode({ stored: { serial: 1, isOn }, running: async () => ['web.service'] });
+  Object.assign(one.node.peer, { report: { groups: [{ key: 'g', ownership }] } });
+  await pass(20);
+  expect(one.stopped).toEqual(stopped);
 });
 
 it('raises no alarm for a unit that the cluster ran during the search', async () => {

@@ -69,9 +69,14 @@ it('guards the units with one reload, and changes nothing the second time', asyn
   expect(reload).toHaveBeenCalledTimes(1);
 });
 
-it('writes nothing for a pair that has not turned the guard on', async () => {
-  expect((await apply(['systemd:web'], { serial: 0, isOn: false })).units).toHaveLength(1);
-  expect(readdirSync(root, { recursive: true }).sort()).toEqual(['etc', 'init', 'run']);
+it('guards the units of a pair that has never chosen', async () => {
+  expect((await apply(['systemd:web'], { serial: 0, isOn: false })).setting).toEqual({ serial: 0, isOn: true });
+  expect(Object.keys(guards())).toEqual(['web.service']);
+});
+
+it('writes no drop-in for a pair that has turned the guard off', async () => {
+  expect((await apply(['systemd:web'], { isOn: false })).units).toHaveLength(1);
+  expect(readdirSync(at('etc'))).toEqual([]);
   expect(reload).not.toHaveBeenCalled();
 });
 

@@ -16,8 +16,17 @@ function apply(hasDatabase = true) {
   const { root } = systemd;
   const manager = { definition: vi.fn(), reload: async () => systemd.jobs.push('reload') > 0 };
   return applyGuard(
-    { haDir: root, stateDir: root, runDir: root, setting: { serial: 0, isOn: false }, resources: [], hasDatabase },
-    { initDir: root, ocfRoot: root, unitDir, runtimeUnitDir: root, program: '/p', manager, systemd, enginesOf: async () => [] },
+    { haDir: root, stateDir: root, runDir: root, setting: { serial: 1, isOn: false }, resources: [], hasDatabase },
+    {
+      initDir: root,
+      ocfRoot: root,
+      unitDir,
+      runtimeUnitDir: root,
+      program: '/p',
+      manager,
+      systemd,
+      enginesOf: async () => [],
+    },
   );
 }
 
