@@ -1,5 +1,11 @@
 /** A pair that has a witness instead of a fence device. */
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { wereBothWritable } from './judge.ts';
 import type { Story } from './story.ts';
+import { pauseWatchdog } from './witness.ts';
+
+const watchMs: number = 10_000;
 
 export const witnessStories: readonly Story[] = [
   ...(['primary', 'replica'] as const).map(
@@ -20,6 +26,30 @@ export const witnessStories: readonly Story[] = [
       await database.serves();
       await database.site.network.unblock();
       await database.site.both((host) => host.powerOn());
+    },
+  },
+  {
+    name: 'witness: the primary is paused, and acknowledges no write after it has resumed',
+    hasWitness: true,
+    async play(database, { primary, replica }) {
+      const { clients } = database;
+      const { pid, hostPid } = JSON.parse(await primary.must(['pairbeat', 'status', '--json']));
+      // The clock of a real guest pauses too, so its daemon does not notice the pause at once.
+      await primary.must(['kill', '-STOP', String(pid), String(hostPid)]);
+      primary.freeze();
+      await pauseWatchdog(primary);
+      await database.serves(replica);
+      const resumedMs = performance.now();
+      primary.thaw();
+      await sleep(watchMs);
+      await primary.must(['kill', '-CONT', String(pid), String(hostPid)]);
+      await sleep(watchMs);
+      await primary.powerOff();
+      const late = clients.acknowledged.filter(({ node, sentAtMs }) => node === primary.name && sentAtMs > resumedMs);
+      assert.deepEqual(late, []);
+      // The resumed server has accepted transactions. The judge still finds each lost one that it has acknowledged.
+      console.log(`        It was writable after the pause: ${wereBothWritable(clients.periods.splice(0))}`);
+      await primary.powerOn();
     },
   },
   {

@@ -1,5 +1,6 @@
 /** Protects the pair with a real etcd and simulated watchdogs, because the hosts have no such device. */
 import { constants, openSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { Socket } from 'node:net';
 import { join } from 'node:path';
 import { projectRoot } from '../../support/project-root.ts';
@@ -23,6 +24,11 @@ async function attachWatchdog(host: Host): Promise<void> {
   listenToWatchdog(host);
   // A power cut mounts the disk again, which makes the FIFO another one.
   host.off('up', listenAfterBoot).on('up', listenAfterBoot);
+}
+
+/** The watchdog of a guest pauses with it. This one rests until it is fed again. */
+export async function pauseWatchdog(host: Host): Promise<void> {
+  await writeFile(host.path(device), 'V');
 }
 
 function listenAfterBoot(this: Host): void {

@@ -98,8 +98,7 @@ function stepsOn(site: KernelSite): Step[] {
   addFaults('etcd/', { ...allFaults, paused });
   addFaults('', lastingChanges);
   if (isChosen('postgresql')) {
-    const story = postgresqlStory(site, (host) => pair.mounts.holders.delete(host));
-    for (const [name, work] of Object.entries(story)) add(`postgresql: ${name}`, work);
+    for (const [name, work] of Object.entries(postgresqlStory(site))) add(`postgresql: ${name}`, work);
     add('postgresql: the volume in its group has every write', () => pair.recovers());
   }
   if (isChosen('remove-cut'))

@@ -16,7 +16,7 @@ my $disable = pack('i', 1); exit(syscall(16, syscall(438, syscall(434, 0 + $pid,
  * The clock of a real guest pauses with it, but that of these hosts does not. So the watchdog is turned off, and Pairbeat
  * notices the pause only some time after its end. Finally the host is switched off.
  */
-export async function pauseUntil(host: KernelHost, takeover: () => Promise<unknown>): Promise<void> {
+async function pauseUntil(host: KernelHost, takeover: () => Promise<unknown>): Promise<void> {
   const { pid, hostPid } = (await host.status())!;
   const pids = [String(pid), String(hostPid)];
   await host.must(['sh', '-ec', 'kill -STOP "$@"; perl -e "$0"', stopWatchdog, ...pids]);

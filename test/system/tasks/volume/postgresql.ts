@@ -10,14 +10,13 @@ import { serviceAddress } from '../../postgresql/pair.ts';
 import { hasSynchronousReplica, queryAt } from '../../postgresql/session.ts';
 import { logOf } from './faults.ts';
 import { canFailOver, until } from './pair.ts';
-import { pauseUntil } from './pause.ts';
 
 /** The cluster of the image would have the same system identifier on both hosts. */
 const createCluster: string = `pg_dropcluster 17 main; pg_createcluster 17 main -- --no-sync
 echo 'host all postgres,client ${clientAddress}/32 trust' >>/etc/postgresql/17/main/pg_hba.conf
 systemctl start postgresql@17-main; sync`;
 
-export function postgresqlStory(site: KernelSite, forgetMount: (host: KernelHost) => unknown): Story {
+export function postgresqlStory(site: KernelSite): Story {
   const [node1] = site.hosts;
   let clients: Clients;
   let primary: KernelHost;
@@ -54,12 +53,6 @@ export function postgresqlStory(site: KernelSite, forgetMount: (host: KernelHost
       await node1.must(['runuser', '-u', 'postgres', '--', 'psql', '-c', schema]);
       await node1.must(['pairbeat', 'add', 'postgresql', '--address', serviceAddress, '--yes']);
       clients = new Clients(site.hosts, 300);
-    }),
-    'the primary is paused, and acknowledges no write after it has resumed': survives(async () => {
-      forgetMount(primary);
-      await pauseUntil(primary, () => serves(site.peerOf(primary)));
-      // The resumed server has accepted transactions, but the judge finds any commit that it has acknowledged.
-      clients.periods.length = 0;
     }),
     'the primary loses power': survives(async () => {
       await primary.powerOff();
