@@ -18,9 +18,9 @@ if (!/^[1-9]\d*$/.test(values.rounds)) {
   process.exit(2);
 }
 
-const [uploads, megabytes, rows] = [200, 32, 500];
+const [uploads, rows] = [100, 300];
 const large: string = `${folder}/.web/large`;
-const writeLarge = (kibibytes: number) => (host: KernelHost) =>
+const writeLarge = (megabytes: number, kibibytes: number) => (host: KernelHost) =>
   host.must([
     'dd',
     'if=/dev/zero',
@@ -46,8 +46,8 @@ const workloads: Readonly<Record<string, readonly [number, (host: KernelHost) =>
         `http://${serviceAddress}/[1-${uploads}]`,
       ]),
   ],
-  'One file in writes of 1 MiB, MiB/s': [megabytes, writeLarge(1024)],
-  'One file in writes of 8 KiB, MiB/s': [megabytes, writeLarge(8)],
+  '32 MiB in writes of 1 MiB, MiB/s': [32, writeLarge(32, 1024)],
+  '4 MiB in writes of 8 KiB, MiB/s': [4, writeLarge(4, 8)],
   'Commits of MariaDB, per second': [
     rows,
     (host) =>
