@@ -214,7 +214,11 @@ describe.each(versions)('the WAL archive of PostgreSQL %i', (version) => {
     expect(await check(second)).toMatch(new RegExp(`warning: The WAL archive may lack .*${lost}`));
     await (await Node.create(version)).join(second);
     expect(await check(second)).toContain('may lack');
-    await second.sql("SELECT pg_backup_start('nightly', true); SELECT pg_backup_stop(false)");
+    await second.sql(
+      version >= 15
+        ? "SELECT pg_backup_start('nightly', true); SELECT pg_backup_stop(false)"
+        : "SELECT pg_start_backup('nightly', true, false); SELECT pg_stop_backup(false, false)",
+    );
     expect(await check(second)).not.toContain('may lack');
   });
 

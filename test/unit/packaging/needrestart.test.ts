@@ -18,7 +18,7 @@ it("spares Pairbeat's units and the managed ones, and no others", () => {
   put(`${machine}/etc/systemd/system/script.service.d/zz-only-the-cluster-starts-this-unit.conf`, '');
   chmodSync(put(`${machine}/bin/systemctl`, '#!/bin/sh\necho; echo postfix@-.service postfix@out.service\n'), 0o755);
   const text = readFileSync(join(projectRoot, 'packaging/debian/needrestart.conf'), 'utf8');
-  const script = `use strict; our %nrconf; ${text.replaceAll(/'\/(run|etc)\//g, `'${machine}/$1/`)};
+  const script = `use strict; use warnings FATAL => 'all'; our %nrconf; ${text.replaceAll(/'\/(run|etc)\//g, `'${machine}/$1/`)};
     for my $unit (@ARGV) { print "$unit\n" if grep { $unit =~ /$_/ } keys %{$nrconf{override_rc}} }`;
   const spared = ['heartbeat', 'pairbeat-sbd', 'compose-shop', 'postfix', 'postfix@out', 'script'];
   const units = [...spared, 'ssh', 'compose-other', 'my-postfix'].map((name) => `${name}.service`);
