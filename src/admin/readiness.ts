@@ -15,8 +15,8 @@ const answerMarginMs = 10_000;
 export const checkReadiness = (runDir: string, waitMs: number = readinessWaitMs): Promise<Result<ReadinessAnswer>> =>
   ask(runDir, 'checkReadiness', { waitMs }, { timeoutMs: waitMs + answerMarginMs });
 
-/** A host may just have been broken or repaired. If it does not answer soon, its last result applies. */
-export const checkBeforeMove = (runDir: string): Promise<unknown> => checkReadiness(runDir, 5000);
+/** A host may just have been broken or repaired, or a unit may have written its first data. If it does not answer soon, its last result applies. */
+export const checkBeforeMove = (runDir: string): Promise<unknown> => checkReadiness(runDir, 10_000);
 
 const differencesOf = ({ nodes }: ReadinessAnswer): string[] => [
   ...new Set(

@@ -173,7 +173,7 @@ export class NodeComponents {
     if (hasSystemd(parts.directories.runDir))
       this.units = new ManagedUnits({ ...parts, activity, channel, programs: unitPrograms(parts.host) });
     const disk = createDurableFiles(parts.directories.stateDir);
-    this.unitRecords = new UnitRecords({ node: () => parts.engine.node, channel, disk, activity });
+    this.unitRecords = new UnitRecords({ node: () => parts.engine.node, log: parts.log, channel, disk, activity });
     this.readiness = nodeReadiness(parts, {
       observe: (observations) => this.unitRecords.observe(observations),
       activity,

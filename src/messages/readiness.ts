@@ -17,6 +17,10 @@ export const readinessMessages = {
     what: '[{resource} on ]{nodes}: {text}.',
     advice: 'Choose once, on the host that runs the service.',
   },
+  'unit-stays-with-data': {
+    what: 'From now on, {unit} runs only on {node}, because its data in {folder} counts as the current copy.',
+  },
+  'unit-fails-over-again': { what: '{unit} is no longer tied to the data on one host, so it can fail over.' },
   'unit-data-lost': {
     what: '{resource} is stopped, because the host with its current data in {folder}[, {holder},] is not there.',
     meaning: 'It starts by itself when that host returns.',

@@ -165,7 +165,7 @@ async function move(
     };
     const ended = await commit(pair, end, change.end);
     if (!ended.ok) return ended;
-    for (const { name } of held)
+    for (const { name } of held.filter(({ members }) => !members.some(({ data }) => data)))
       pair.note(
         `${name} would move back at once, so it keeps a preference for ${to}. That does not prevent a failover. "crm resource clear ${name}" removes it.`,
       );

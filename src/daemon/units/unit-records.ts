@@ -1,4 +1,5 @@
 /** Stores the records that restrict where a unit may start (core/node/groups/withheld.ts), and adopts the peer's newer ones. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { jsonParser } from '../../core/base/json.ts';
 import { publicText } from '../../core/base/public-text.ts';
@@ -17,6 +18,7 @@ import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { Disk } from '../../ports/disk.ts';
+import type { Log } from '../../ports/log.ts';
 import { readinessCapability, type UnitObservation, unitRecordsCapability } from '../../protocol/readiness.ts';
 import type { VerbArguments, VerbResults } from '../../protocol/schemas.ts';
 import type { Activity } from '../activity.ts';
@@ -25,6 +27,7 @@ import type { PeerChannel } from '../peer/channel.ts';
 export interface RecordParts {
   readonly node: () => NodeState;
   readonly channel: Pick<PeerChannel, 'isOnline' | 'has' | 'publish'>;
+  readonly log: Log;
   readonly disk: Pick<Disk, 'read' | 'write'>;
   readonly activity: Pick<Activity, 'follow' | 'noteChange'>;
 }
@@ -146,6 +149,10 @@ export class UnitRecords {
   }
 
   #set(name: string, text: string): void {
+    const [former, data] = [this.#texts[name], text].map((one) => parseRecord(one)?.data);
+    const fields = { unit: name.slice(recordPrefix.length), ...data };
+    if (former?.uuid !== data?.uuid)
+      this.#parts.log.write('notice', { code: data ? 'unit-stays-with-data' : 'unit-fails-over-again', fields });
     this.#texts[name] = text;
     this.#parts.channel.publish(name, text);
     this.#parts.activity.noteChange();

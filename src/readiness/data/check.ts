@@ -116,7 +116,7 @@ function neededUnits(own: readonly Service[], services: readonly Service[]): Set
 /** Without the observer, the check misses the files that a unit closes at once. */
 export const dataCheck = (
   acceptance: Acceptance | undefined,
-  observer?: Pick<ClosedFiles, 'observe' | 'take'>,
+  observer?: Pick<ClosedFiles, 'observe' | 'take' | 'settlingMs'>,
 ): Check => ({
   name: findingCodes.data,
   async run(context) {
@@ -124,6 +124,8 @@ export const dataCheck = (
     if (services.length === 0) return { checked: [], findings: [] };
     const disks = localDisks(context, acceptance);
     observer?.observe(services.map(observedUnit), disks.mountPoints);
+    const settlingMs = context.isRequested ? observer?.settlingMs() : 0;
+    if (settlingMs) await delay(settlingMs);
     const stored = readDataFolders(directories.stateDir);
     const all = await update(context, observer?.take() ?? [], stored, disks);
     const staying = all.filter(({ file }) => !disks.isCopied(file));

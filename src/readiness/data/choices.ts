@@ -100,5 +100,5 @@ export function choicesText(unit: string, folder: string): string {
     refusalOf(folder, []) === undefined && !isAnonymousVolume(folder)
       ? `, copy files that rarely change with "pairbeat add files ${path}",`
       : '';
-  return `${unit} keeps data in ${publicText(folder, 200)}, which no failover takes along. ${replicate}${copy} or accept the loss with "pairbeat readiness accept --always ${path}".`;
+  return `${unit} keeps data in ${publicText(folder, 200)}, which no failover takes along. ${replicate}${copy} or let the peer start without it with "pairbeat readiness accept --always ${path}".`;
 }

@@ -26,6 +26,8 @@ const eventsPerTick = 512;
 const settleTicks = 4;
 const foldersMax = 128;
 
+const folderKey = (unit: string | undefined, path: string): string => `${unit} ${withFolder(path).folder}`;
+
 export class ClosedFiles {
   /** Both have one file for each unit and folder. */
   readonly #pending = new Map<string, Pending>();
@@ -54,6 +56,16 @@ export class ClosedFiles {
     this.#pending.clear();
     clearInterval(this.#timer);
     if (this.#group !== undefined) this.#timer = setInterval(() => this.#tick(), tickMs).unref();
+  }
+
+  /** Returns how long a file that may be the first data of its folder needs to settle. A planned move waits for that. */
+  settlingMs(): number {
+    this.#group?.read((event) => this.#hold(event));
+    const isNew = ({ descriptor, unit }: Pending): boolean => {
+      const path = orElse('', () => readlinkSync(`/proc/self/fd/${descriptor}`));
+      return entryAt(path) !== undefined && isData(path) && !this.#announced.has(folderKey(unit, path));
+    };
+    return [...this.#pending.values()].some(isNew) ? settleTicks * tickMs + 100 : 0;
   }
 
   /** Returns the files since the last call that still exist. */
@@ -110,8 +122,8 @@ export class ClosedFiles {
     const isInstalled = unit === undefined && ctimeMs - mtimeMs > settleTicks * tickMs;
     if (nlink === 0 || isInstalled || !isData(path) || this.#settled.size >= foldersMax) return;
     this.#settled.set(key, { path, unit, uid, inode: ino });
-    const folder = `${unit} ${withFolder(path).folder}`;
-    if (unit === undefined || this.#announced.has(folder) || this.#announced.size >= foldersMax) return;
+    const folder = folderKey(unit, path);
+    if (this.#announced.has(folder) || this.#announced.size >= foldersMax) return;
     this.#announced.add(folder);
     this.#onNewFolder();
   }

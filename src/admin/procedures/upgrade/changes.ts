@@ -6,7 +6,9 @@ import type { StatusReport } from '../../../protocol/status.ts';
 export function changesFor(status: StatusReport, restarts: readonly string[]): string[] {
   return modelOf(status).resources.flatMap(({ id, data }) => {
     if (data?.node === undefined) return [];
-    const pause = restarts.includes(data.node) ? ` It is stopped while ${data.node} restarts.` : '';
+    const pause = restarts.includes(data.node)
+      ? ` It is stopped while ${data.node} restarts, and its group then moves back.`
+      : '';
     return `${id} no longer fails over, because only ${data.node} has its current data in ${data.folder}.${pause} "pairbeat status" shows your choices.`;
   });
 }

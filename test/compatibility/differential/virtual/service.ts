@@ -218,7 +218,7 @@ export class Service {
     };
     const journal = { event: ignored, effect: ignored, milestone: ignored, settled: afterStep };
     const channel: PeerChannel = new PeerChannel({ engine, clock, driver: () => driver });
-    const unitRecords = new UnitRecords({ node: () => engine.node, channel, activity, disk: this.#disk('units') });
+    const unitRecords = new UnitRecords({ node: () => engine.node, log, channel, activity, disk: this.#disk('units') });
     this.observe = (observations) => unitRecords.observe(observations);
     const failures = new EarlierFailures({
       ...{ engine, channel, activity, log, nowUs },

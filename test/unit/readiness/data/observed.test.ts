@@ -59,7 +59,7 @@ describe('the check of the data', () => {
     const services = [{ ...serviceOf(`MainPID=${process.pid}`), isActive: true }];
     const directories = { haDir: stateDir, stateDir, runDir: stateDir };
     const context = contextOf([], { services, directories, ...more });
-    return said(await dataCheck(acceptance, { observe() {}, take: () => closed }).run(context));
+    return said(await dataCheck(acceptance, { observe() {}, take: () => closed, settlingMs: () => 0 }).run(context));
   }
   const upload = (unit: string | undefined): ClosedFile => ({
     path: put(`${folder}/uploads/a.png`, ''),
@@ -201,6 +201,17 @@ describe('the observer of closed files', () => {
     fs.rmSync(`${folder}/body/1`);
     expect(taken()).toEqual(['/mail/1 true']);
     expect(taken()).toEqual([]);
+  });
+
+  it('asks for a check when a folder gets its first data, and has a planned move wait for that', () => {
+    const onNewFolder = vi.fn();
+    observer.observe([], []);
+    observer = new ClosedFiles(onNewFolder);
+    observer.observe([{ name: unit }], ['/dev/shm']);
+    put(`${folder}/uploads/1`, 'picture');
+    vi.advanceTimersByTime(observer.settlingMs());
+    expect(observer.take().map(({ path }) => path)).toContain(`${folder}/uploads/1`);
+    expect(onNewFolder).toHaveBeenCalled();
   });
 
   it('reports the file of an ended process without a unit, unless it was unpacked', () => {
