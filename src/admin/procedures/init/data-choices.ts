@@ -1,7 +1,9 @@
 /** Names the data of a unit in the plans of `pairbeat init` and `add service`. */
+
 import { ask } from '../../../client/connection.ts';
 import type { Result } from '../../../core/base/result.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
+import type { StatusReport } from '../../../protocol/status.ts';
 import type { Host } from '../../../readiness/check.ts';
 import type { Access } from '../../../readiness/containers/engine.ts';
 import { plannedPaths } from '../../../readiness/containers/mounts.ts';
@@ -43,8 +45,14 @@ export const withChoiceHint = (choices: readonly string[]): string[] =>
     ? []
     : [...new Set(choices), 'Until you have chosen for each folder, such a unit runs only on the host with its data.'];
 
-export const unprotectedText: string =
-  'Until the pair has a fence device or a witness, a timer, a worker or a unit with copied data is taken over only after "pairbeat confirm-off". "pairbeat allow running-twice UNIT" changes that.';
+/** Names the resources that a node would not take over by itself for lack of a protection. */
+export const waitingNotes = (status: StatusReport | undefined): string[] =>
+  (status?.protection?.state === 'UNPROTECTED' ? (status.cluster?.resources ?? []) : [])
+    .filter(({ awaitsProtection }) => awaitsProtection)
+    .map(
+      ({ id }) =>
+        `Two copies of ${id} could do harm. So until the pair has a fence device or a witness, it is taken over only after "pairbeat confirm-off". "pairbeat allow running-twice ${id}" changes that.`,
+    );
 
 /** From now on, the units are taken over without protection only once they are seen to be servers without data. */
 export const recordAsNew = (runDir: string, units: readonly string[]): Promise<Result<unknown>> =>

@@ -4,7 +4,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { UnitRequest } from '../../../core/network/client-request.ts';
 import { neededOnBoth } from '../../local/unit-guard/survey.ts';
 import { cibText, haCfText, haresourcesText, type Mode, type ServiceAddress, type Timers } from '../../setup-files.ts';
-import { unprotectedText, withChoiceHint } from './data-choices.ts';
+import { withChoiceHint } from './data-choices.ts';
 import type { Both, HostFacts, HostNetworks, NewFiles, Purpose, UnitFacts } from './host.ts';
 import { timersFor } from './link-choice.ts';
 import { findLinks, type Link, linkLines, type Placement, placeAddress } from './networks.ts';
@@ -126,7 +126,6 @@ export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<I
     .map(({ id }) => `${id} must stay stopped on the standby. If the service needs it, name it first with --service.`);
   warnings.push(...hosts.flatMap(({ units }) => units.flatMap((unit) => unit.warnings ?? [])));
   warnings.push(...withChoiceHint(hosts.flatMap(({ dataChoices = [] }) => dataChoices)));
-  if (here.units.length > 0 && request.witness === '') warnings.push(unprotectedText);
   if (needsWatchdog && watchdog === undefined)
     warnings.push(
       'The pair will be UNPROTECTED, because a witness needs /dev/watchdog on both hosts to protect a service. Run "pairbeat add witness" afterwards, which provides one.',

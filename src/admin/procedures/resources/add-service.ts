@@ -6,7 +6,7 @@ import { rehearsalPlanText } from '../../../protocol/rehearsal-view.ts';
 import { checkUrl } from '../../requests.ts';
 import { findDefinition, withoutInstanceNumber } from '../../resources.ts';
 import { type ServiceAddress, unitPrimitive } from '../../setup-files.ts';
-import { recordAsNew, unprotectedText, withChoiceHint } from '../init/data-choices.ts';
+import { withChoiceHint } from '../init/data-choices.ts';
 import type { NewProject, UnitFacts } from '../init/host.ts';
 import { shortName, unitObstacle } from '../init/plan.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -101,7 +101,7 @@ function hostChanges(context: TaskContext, plan: ServicePlan): TaskStep[] {
         const active = await awaitAnchor(context, plan);
         if (!active.ok) return active;
         return inOrder(
-          () => recordAsNew(pair.directories.runDir, [unit]),
+          () => on(pair.nodes[0]).recordAsNew({ unit }),
           () => on(peerOf(pair, active.value)).stop({ unit }),
           () => on(active.value).start({ unit, watchMs }),
         );
@@ -197,7 +197,6 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       ...(unit.endsWith('.timer') ? [timerText] : []),
       ...new Set(surveys.value.flatMap((one) => one.unit.warnings ?? [])),
       ...withChoiceHint(surveys.value.flatMap(({ dataChoices = [] }) => dataChoices)),
-      ...(status.ok && status.value.protection.state === 'UNPROTECTED' ? [unprotectedText] : []),
       ...(reservedIds.includes(name) ? [`To take it out again, run "pairbeat remove service ${name}".`] : []),
       ...new Set(surveys.value.flatMap(({ doubtfulPorts }) => udpWarnings(unit, doubtfulPorts))),
       ...(status.ok && status.value.unitGuard?.isOn === false

@@ -13,7 +13,7 @@ import { parseProperties } from '../../../readiness/unit-properties.ts';
 import { surveyServices } from '../../local/service-survey.ts';
 import { guardDropIn } from '../../local/unit-guard/guard-files.ts';
 import { stopEarlierContainers, surveyUnit } from '../init/compose-unit.ts';
-import { containerPaths, dataChoices } from '../init/data-choices.ts';
+import { containerPaths, dataChoices, recordAsNew } from '../init/data-choices.ts';
 import type { HostNetworks, UnitFacts } from '../init/host.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
 import { hostNetwork } from '../init/host-network.ts';
@@ -56,6 +56,7 @@ export interface HostSteps {
   /** Fails with the unit's log unless the unit keeps running for `watchMs`. */
   readonly start: UnitStep<{ readonly watchMs: number }>;
   readonly stop: UnitStep;
+  readonly recordAsNew: UnitStep<unknown, unknown>;
   /** Whether systemd would still skip a start, because the unit was a resource. */
   readonly isGuarded: UnitStep<unknown, boolean>;
   readonly hasPostgresql: NodeStep<object, boolean>;
@@ -120,6 +121,7 @@ export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
       const use = await surveyUse(run, own.value, mounts);
       return success({ unit: own.value, triggers: triggers.value, mainNames, dataChoices: choices, ...use });
     },
+    recordAsNew: ({ unit }) => recordAsNew(runDir, [unit]),
     async setEnabled({ unit, isEnabled }) {
       const before = await readUnit(run, unit);
       if (!before.ok) return before;

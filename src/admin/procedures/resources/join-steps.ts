@@ -1,9 +1,11 @@
 /** The steps that `pairbeat add service` and `add address` share. */
+
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { certificateFindings } from '../../../readiness/host/web-check.ts';
 import { checkReadiness } from '../../readiness.ts';
 import { findDefinition, outermostParentOf } from '../../resources.ts';
+import { waitingNotes } from '../init/data-choices.ts';
 import { followsPrimary } from '../postgresql/configured.ts';
 import { readModel } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -111,7 +113,7 @@ export function alreadyAdded(situation: Situation, id: string, name: string, req
 /** Names the faults that would keep the resource from running on the other node. */
 export async function additionReport({ pair }: TaskContext, addition: Addition, name: string): Promise<Summary> {
   await checkReadiness(pair.directories.runDir);
-  const cluster = await readModel(pair);
+  const [cluster, status] = [await readModel(pair), await pair.status()];
   const { id } = addition.primitive;
   const node = (cluster.ok && stateOf(cluster.value, id)?.servingOn[0]) || 'no node';
   const warnings = (cluster.ok ? cluster.value.verdict.reasons : [])
@@ -123,7 +125,10 @@ export async function additionReport({ pair }: TaskContext, addition: Addition, 
     lines: [
       `${name} runs as the resource ${id} ${placeText(addition, node)}.`,
       ...warnings.slice(0, 5).map((warning) => `Warning: ${warning}`),
-      'To test it on the other node too, run "pairbeat drill".',
+      ...waitingNotes(status.ok ? status.value : undefined),
+      ...(cluster.ok && stateOf(cluster.value, id)?.data
+        ? []
+        : ['To test it on the other node too, run "pairbeat drill".']),
     ],
     data: { node, warnings },
   };

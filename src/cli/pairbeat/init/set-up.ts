@@ -9,7 +9,7 @@ import { echoProbe } from '../../../admin/local/echo-probe.ts';
 import { awaitService } from '../../../admin/procedures/init/await-service.ts';
 import { openHost, type RemoteHost } from '../../../admin/procedures/init/channel.ts';
 import { connectHere, connectOverSsh } from '../../../admin/procedures/init/connect.ts';
-import { recordAsNew } from '../../../admin/procedures/init/data-choices.ts';
+import { recordAsNew, waitingNotes } from '../../../admin/procedures/init/data-choices.ts';
 import { docsNote } from '../../../admin/procedures/init/docs-note.ts';
 import { type Both, clusterPort, type Host } from '../../../admin/procedures/init/host.ts';
 import { awaitJoin } from '../../../admin/procedures/init/pairing.ts';
@@ -236,7 +236,8 @@ async function report({ invocation, request, moves, requests }: Call, result: In
   };
   const { columns, environment } = invocation.terminal;
   const usesSudo = Number(environment['SUDO_UID']) > 0;
-  const text = outcomeText(columns, result, moves, usesSudo, status);
+  const notes = waitingNotes(status).map((note) => wrap(note, columns, ''));
+  const text = outcomeText(columns, result, moves, usesSudo, status) + notes.join('');
   return succeed(invocation, data, () => text + docsNote(text));
 }
 

@@ -22,6 +22,7 @@ class TestNode {
   readonly node = {
     options: { self: 'here', peer: 'there', awaitsCib: false },
     groups: [this.group],
+    attributes: { hidden: new Map(), peerHidden: new Map() },
     hostReady: true,
     peer: { presence: 'up', generation: 1 },
   };

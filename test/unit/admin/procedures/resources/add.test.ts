@@ -133,6 +133,20 @@ describe('add service', () => {
     expect(pair.statesOf('shop')).toEqual(['active disabled', 'inactive disabled']);
   });
 
+  it('refuses a unit that runs only on the passive host, and has data there', async () => {
+    const pair = await withShop();
+    pair.unit('node1', 'shop').isActive = false;
+    pair.unit('node2', 'shop').dataChoices = ['shop.service keeps data in /var/lib/shop.'];
+    expect(await pair.runs.run(addService, shop)).toMatchObject({ problem: { code: 'service-data-elsewhere' } });
+    expect(pair.statesOf('shop')).toEqual(['inactive enabled', 'active enabled']);
+  });
+
+  it('records the unit as new, so that it is not taken over without protection', async () => {
+    const pair = await withShop();
+    await pair.runs.run(addService, shop);
+    expect([...pair.newUnits]).toEqual(['shop.service']);
+  });
+
   it('never commits a unit that fails to start, and restores both hosts', async () => {
     const pair = await withShop();
     pair.install('shop', { isActive: false, failsToStart: true }, ['node1']);

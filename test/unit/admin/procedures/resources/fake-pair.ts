@@ -21,7 +21,11 @@ import type { Records } from '../../../../../src/readiness/rehearsal/record.ts';
 import { TaskRuns } from '../../../../support/task-runs.ts';
 import { ShellFixture } from '../../../cli/crm/shell-fixture.ts';
 
-type Unit = { -readonly [Name in keyof UnitFacts]: UnitFacts[Name] } & { failsToStart?: true; usedMounts?: string[] };
+type Unit = { -readonly [Name in keyof UnitFacts]: UnitFacts[Name] } & {
+  failsToStart?: true;
+  usedMounts?: string[];
+  dataChoices?: string[];
+};
 
 const nodes = ['node1', 'node2'] as const;
 
@@ -66,6 +70,7 @@ export class FakePair {
   readonly delays = { stop: 0, guard: 0 };
   /** The setting of the automatic rehearsal. A node without one runs 1.2.0. */
   readonly rehearsal = new Map<string, Records['setting']>(nodes.map((node) => [node, { serial: 0, isOn: false }]));
+  readonly newUnits = new Set<string>();
   hasPostgresql = false;
   onCall: (step: string) => Result<unknown> | undefined = () => undefined;
   afterCommit: () => void = () => {};
@@ -223,7 +228,13 @@ export class FakePair {
         const facts = { ...this.unit(node, unit) };
         const triggers = (facts.triggeredBy.match(/\S+/g) ?? []).map((name) => this.unit(node, name));
         const mainNames = configured.map((name) => this.unit(node, name).id);
-        return success({ unit: facts, triggers, mainNames, usedMounts: facts.usedMounts ?? [] });
+        return success({
+          unit: facts,
+          triggers,
+          mainNames,
+          usedMounts: facts.usedMounts ?? [],
+          dataChoices: facts.dataChoices ?? [],
+        });
       },
       setEnabled: ({ unit, isEnabled }) =>
         change(unit, { isEnabled }).then(() => success(this.unit(node, unit).isEnabled)),
@@ -232,6 +243,7 @@ export class FakePair {
           ? failure('service-start-failed', { node, unit })
           : change(unit, { isActive: true }),
       stop: ({ unit }) => change(unit, { isActive: false }),
+      recordAsNew: async ({ unit }) => success(this.newUnits.add(unit)),
       isGuarded: async () => success(this.#polls < this.delays.guard),
       hasPostgresql: async () => success(this.hasPostgresql),
       giveBack: async ({ units }) => success(void this.actions.push(...units.map((unit) => `${node} keeps ${unit}`))),
