@@ -22,7 +22,7 @@ export const readinessMessages = {
   },
   'unit-fails-over-again': { what: '{unit} is no longer tied to the data on one host, so it can fail over.' },
   'unit-data-lost': {
-    what: '{resource} is stopped, because the host with its current data in {folder}[, {holder},] is not there.',
+    what: '{resource} is stopped, because the host with its current data[, {holder},] is not there. That data includes {folder}.',
     meaning: 'It starts by itself when that host returns.',
     advice:
       'If that host is lost, run "pairbeat allow old-data {resource}" on {self}. It then starts on the copy of {self}, and clients lose all that it has stored on the other host.',

@@ -129,7 +129,9 @@ export const dataCheck = (
     const stored = readDataFolders(directories.stateDir);
     const all = await update(context, observer?.take() ?? [], stored, disks);
     const staying = all.filter(({ file }) => !disks.isCopied(file));
-    const findings = staying.flatMap(({ unit, folder }): ReadinessFinding[] => {
+    // The list is limited, so it begins with one folder of each unit.
+    const firsts = staying.filter((one) => one === staying.find(({ unit }) => unit === one.unit));
+    const findings = [...new Set([...firsts, ...staying])].flatMap(({ unit, folder }): ReadinessFinding[] => {
       const { id: resource, kind } = services.find((service) => nameOf(service) === unit) ?? {};
       const text = choicesText(unit, folder) + (kind === 'call' ? '' : needsCrm);
       return resource === undefined ? [] : [{ resource, level: 'warning', text, folder }];

@@ -17,8 +17,9 @@ export type IsLocal = (path: string) => boolean;
 /** A container engine's own files follow from its images, but those of its volumes do not. */
 const ofTheHost =
   /^\/(proc|sys|dev|var\/(log|lib\/(systemd|sss|heartbeat|docker|containerd|containers|cni)))\/(?!(storage\/)?volumes\/[^/]+\/_data\/)/;
-/** Each host fetches or computes these again: Postfix's TLS state, the DNS root's key, a clock's drift, and proxies' caches. */
-const regenerated = /^\/var\/(lib\/(postfix\/|unbound\/root\.key|varnish\/|(chrony|ntp\w*)\/)|spool\/squid\/)/;
+/** Each host fetches or computes these again: Postfix's TLS state and chroot, the DNS root's key, a clock's drift, and caches. */
+const regenerated =
+  /^\/var\/(lib\/(postfix|varnish|chrony|ntp\w*)\/|lib\/unbound\/root\.key|cache\/samba\/|spool\/(squid|postfix\/(pid|etc|lib|usr))\/)/;
 /** A service's own folder may have any name. */
 const ownFolder = /^\/var\/(lib(\/private)?|spool)\/[^/]+(?=\/)/;
 /** A folder of logs counts only for the files directly in it, because Kafka keeps its topics below one. */

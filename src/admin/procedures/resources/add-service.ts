@@ -190,10 +190,14 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
     if (running?.dataChoices?.length && others.length === 0 && running.node !== node)
       return failure('service-data-elsewhere', { unit, node: running.node, active: node });
     const status = await pair.status();
+    const hasData = surveys.value.some(({ dataChoices }) => dataChoices?.length);
     const warnings = [
       ...former
         .filter((one) => one.isActive && one.node !== node)
-        .map((one) => `It runs on ${one.node} now, and is stopped there. Its data on that host is not copied.`),
+        .map(
+          (one) =>
+            `It runs on ${one.node} now, and is stopped there.${hasData ? ' Its data on that host is not copied.' : ''}`,
+        ),
       ...(unit.endsWith('.timer') ? [timerText] : []),
       ...new Set(surveys.value.flatMap((one) => one.unit.warnings ?? [])),
       ...withChoiceHint(surveys.value.flatMap(({ dataChoices = [] }) => dataChoices)),

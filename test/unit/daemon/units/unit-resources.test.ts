@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { createAttributes } from '../../../../src/core/node/attributes/attributes-state.ts';
 import { changeSharing, createGroup } from '../../../../src/core/node/groups/group-state.ts';
 import { unitResourcesOf } from '../../../../src/daemon/units/unit-resources.ts';
 
@@ -13,5 +14,7 @@ it.each([
     3,
   );
   changeSharing(group, isShared);
-  expect(unitResourcesOf({ groups: [group], options: {} } as never)).toMatchObject([{ isShared }]);
+  expect(unitResourcesOf({ groups: [group], options: {}, attributes: createAttributes() } as never)).toMatchObject([
+    { isShared },
+  ]);
 });

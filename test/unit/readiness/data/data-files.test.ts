@@ -36,6 +36,8 @@ it.each([
   '/var/lib/php/sessions/sess_4711',
   '/opt/shop/logs/20270103.log',
   '/var/lib/postfix/smtp_scache.db',
+  '/var/spool/postfix/pid/inet.smtp',
+  '/var/cache/samba/smbprofile.tdb',
   '/tmp/upload',
   '/run/shop/state',
   '/var/lib/shop/shop.pid',
