@@ -3,11 +3,12 @@
 import { randomUUID } from 'node:crypto';
 import { basename } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import { type ClusterModel, startingCode } from '../../../protocol/cluster-model.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import { namesOf, peerOf } from '../../everyday/units.ts';
 import { checkBeforeMove, unreadyTargets } from '../../readiness.ts';
-import { needsManualRejoin } from '../../replication.ts';
+import { emptyingMoves, needsManualRejoin } from '../../replication.ts';
 import { partsOf } from '../features.ts';
 import { movableFrom } from '../rolling/ready.ts';
 import { type Both, onBoth } from '../runner/running-pair.ts';
@@ -65,13 +66,16 @@ export function checkRequest(request: PatchRequest): Result<PatchRequest> {
 }
 
 /** The passive host may have failures, because a patch is also the way to repair it. */
-function obstacleOf({ verdict, nodes, resources }: ClusterModel): string | undefined {
+function obstacleOf(cluster: ClusterModel): string | undefined {
+  const { verdict, nodes, resources } = cluster;
   const standby = nodes.find((node) => node.standby)?.name;
   if (standby !== undefined) return `${standby} is in standby. Run "pairbeat online ${standby}" first.`;
   if (nodes.some(({ maintenance }) => maintenance) || resources.some(({ managed, shouldRun }) => shouldRun && !managed))
     return 'A resource or node is in maintenance. End that with "pairbeat maintenance off" or "pairbeat manage RESOURCE".';
   const down = verdict.reasons.find(({ state, code }) => state === 'down' || code === startingCode);
   if (down !== undefined) return `${down.text} ${down.advice}`;
+  const [emptying] = emptyingMoves(cluster, resources);
+  if (emptying !== undefined) return describeWithAdvice(emptying);
   const manual = resources.find(needsManualRejoin);
   return manual && `After a move, ${manual.key} gets its replica back only by hand, so patch one host at a time.`;
 }

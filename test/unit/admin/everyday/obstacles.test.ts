@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { unreadyNodeOf } from '../../../../src/admin/drill/plan.ts';
 import { obstacleToMove } from '../../../../src/admin/everyday/obstacles.ts';
 import { unitsOf } from '../../../../src/admin/everyday/units.ts';
+import { planOf } from '../../../../src/admin/procedures/patch/plan.ts';
 import type { ClusterModel } from '../../../../src/protocol/cluster-model.ts';
 import { unloggedItem } from '../../../../src/protocol/readiness.ts';
 import { differenceFinding } from '../../../../src/readiness/compare/differences.ts';
@@ -46,6 +47,13 @@ describe.each([
   it(`is refused: ${isRefused}`, () => {
     const units = unitsOf(cluster).filter(({ members }) => members[0]?.id === moved);
     expect(obstacleToMove(cluster, units, 'node2')?.remedy.includes('SET LOGGED') === true).toBe(isRefused);
+  });
+
+  it('is part of a patch, which is refused before it begins if a table would be emptied', () => {
+    const plan = planOf({ command: ['true'], reboots: false, watchSeconds: 0 }, cluster, ['node1', 'node2']);
+    expect(!plan.ok && String(plan.problem.fields['reason']).includes('SET LOGGED')).toBe(
+      item.startsWith(unloggedItem),
+    );
   });
 
   it(`is refused in a drill: ${isRefused}`, () => {
