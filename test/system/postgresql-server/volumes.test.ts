@@ -37,7 +37,7 @@ describe.each(versions)('volumes on PostgreSQL %i', (version) => {
     const path = at(first, folder);
     const volume = moveToVolume(first, path);
     moveToVolume(second, at(second, folder));
-    const own = [plant(first, `${folder}/lost+found/#12`), plant(first, `${folder}/PG_14_202107181/1`)];
+    const own = [plant(first, `${folder}/lost+found/#12`), plant(first, `${folder}/PG_12_201909212/1`)];
     const before = snapshot(first, own);
     await first.becomePrimary();
     await second.join(first);
