@@ -42,6 +42,10 @@ export const fencingCommandMessages = {
     advice:
       'Check the address, the account and the password, and that the device accepts this protocol from that node.',
   },
+  'fencing-unidentified': {
+    what: 'Nothing shows that the fence device {device} controls the new machine, so it is not used.',
+    advice: 'Repeat "pairbeat add fencing" with the address or the outlet of the new machine.',
+  },
   'fencing-certificate': {
     what: 'The certificate of {address} cannot be verified[ on {from}] ({detail}).',
     advice:

@@ -604,8 +604,8 @@ const mutantsOfRules: readonly Mutant[] = [
   {
     name: 'a device that did not answer in time has fenced the peer',
     file: 'src/core/node/fencing/workflow.ts',
-    find: "attemptEnded(state, attempt, 'unknown', false, 'no answer');",
-    replace: "attemptEnded(state, attempt, 'confirmed', false, 'no answer');",
+    find: "outcome: 'unknown', verified: false, detail: 'no answer'",
+    replace: "outcome: 'confirmed', verified: false, detail: 'no answer'",
     test: 'test/unit/core/node/fencing/workflow.test.ts',
   },
   {
@@ -723,8 +723,8 @@ const mutantsOfRules: readonly Mutant[] = [
   {
     name: 'a device with changed parameters still counts as tested',
     file: 'src/core/node/fencing/devices.ts',
-    find: '.filter(({ isNew }) => isNew !== true)',
-    replace: '',
+    find: 'isNew !== true ||',
+    replace: 'true ||',
     test: 'test/unit/core/node/fencing/pair-rule.test.ts',
   },
   {

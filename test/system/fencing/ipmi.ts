@@ -71,12 +71,12 @@ async function expectTakeover(context: LabTestContext, scene: IpmiScene, sinceUs
   context.note(`outage ${ms(outage.ms)}: ${fenced.join(', ')}`);
 }
 
-async function expectNothing(scene: IpmiScene, attempts: number, what: string): Promise<void> {
+async function expectNothing(scene: IpmiScene, alarm: string, what: string): Promise<void> {
   const { pair, node2 } = scene;
   await eventually(
-    `${what}: ${attempts} attempts have failed`,
+    `${what}: the alarm ${alarm} is raised`,
     () => pair.status(node2),
-    (report) => report?.alarms.some(({ code }) => code === 'fencing-failed') === true,
+    (report) => report?.alarms.some(({ code }) => code === alarm) === true,
     40_000,
   );
   expectTrue(!pair.httpdRuns(node2), `${what}: nothing is started`);
@@ -104,7 +104,7 @@ export const ipmiTests: readonly LabTest[] = [
       const scene = await openIpmi(context, agentLines('wrong'), 'CANNOT FAIL OVER');
       const { lab, pair, node2 } = scene;
       freeze(scene);
-      await expectNothing(scene, 1, 'wrong password');
+      await expectNothing(scene, 'fencing-no-device', 'wrong password');
       node2.writeFile('ha.cf', seedConfiguration(seedOf(agentLines(boardPassword))).haCf, 0o600);
       const mendedUs = lab.nowUs();
       expectEqual((await pair.run(node2, 'heartbeat', '-r')).code, 0, 'exit code of the reload');
@@ -129,7 +129,7 @@ export const ipmiTests: readonly LabTest[] = [
       const scene = await openIpmi(context, agentLines(boardPassword));
       scene.power.behave('half', scene.lab.client);
       freeze(scene);
-      await expectNothing(scene, 1, 'power that stays on');
+      await expectNothing(scene, 'fencing-failed', 'power that stays on');
       expectTrue(scene.node1.running, 'node1 has power still');
       scene.power.behave('works', scene.lab.client);
       await expectTakeover(context, scene, scene.lab.nowUs());
@@ -144,7 +144,7 @@ export const ipmiTests: readonly LabTest[] = [
       const { client } = scene.lab;
       client.pause(scene.boards['node1']!.process.pid);
       freeze(scene);
-      await expectNothing(scene, 1, 'silent board');
+      await expectNothing(scene, 'fencing-failed', 'silent board');
       client.resume(scene.boards['node1']!.process.pid);
       await expectTakeover(context, scene, scene.lab.nowUs());
     },

@@ -301,7 +301,8 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         assert.deepEqual([active.hasPower, await peer.hasAddress(serviceAddress)], [false, false]);
         Object.assign(config, { lock: undefined, vmstate: undefined });
         await until('the peer has the address', () => peer.hasAddress(serviceAddress));
-        await until('the guest is started', () => active.hasPower);
+        assert.equal(active.hasPower, false, 'A guest that was not running has been started.');
+        await active.powerOn();
         await isOnline();
       },
       'a hung guest is fenced when its lock ends': async () => {

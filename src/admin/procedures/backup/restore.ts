@@ -11,7 +11,7 @@ import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import { isChanging } from '../../drill/plan.ts';
 import { isProbing } from '../../everyday/units.ts';
 import type { FirewallBlock } from '../../firewall.ts';
-import { identifyMachines } from '../fencing/identify.ts';
+import { checkIdentified, identifyMachines } from '../fencing/identify.ts';
 import { firstAgreementStep } from '../files/lifecycle.ts';
 import { hostNetwork } from '../init/host-network.ts';
 import { linkToAddress, readAddress } from '../init/networks.ts';
@@ -260,6 +260,7 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
   const { backup, restored, notes } = plan;
   const { pair, warn } = context;
   const checks = [await checkServing(context), await checkDevices(pair.directories.runDir)];
+  if (backup.cib !== undefined) checks.push(await checkIdentified(pair));
   const isComplete = checks.every(({ ok }) => ok);
   // Until then, the command can be repeated.
   if (isComplete) checks.push(await onBoth(({ steps }) => steps.markStarted({})));

@@ -2,12 +2,13 @@
  * Identifies the machines of `pairbeat add fencing` again, after `restore` or `replace`. A device that still controls an
  * old machine answers ON while that one runs, so the daemon cannot notice the mistake.
  */
-import { type Result, success } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import { completeIds } from '../../../core/cib/ids.ts';
 import type { Cib, Primitive, ResourceDefinition } from '../../../core/cib/model.ts';
 import { unidentifiedAttribute } from '../../../core/config/fencing/fence-device.ts';
 import { toNvSets } from '../../../core/migration/attribute-sets.ts';
 import { setMetaOnResources } from '../../resource-options.ts';
+import { valueIn } from '../postgresql/configured.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { peerOf, type RunningPair } from '../runner/running-pair.ts';
 import { agentIdsOf, credentialsIdsIn, deviceIdOf, folderOf, valuesOf } from './devices.ts';
@@ -56,6 +57,13 @@ async function identify(pair: RunningPair, device: Primitive, node: string): Pro
   if (!found.ok || found.value.evidence === 'none') return undefined;
   const parameters = parametersOf(kind, { ...access, folder }, found.value.machine, node);
   return { ...device, params: toNvSets({ ...values, ...parameters }) };
+}
+
+export async function checkIdentified(pair: RunningPair): Promise<Result<unknown>> {
+  const cib = await pair.readCib();
+  const devices = cib.ok ? pair.nodes.flatMap((node) => addedFor(cib.value, node)) : [];
+  const device = devices.find(({ meta }) => valueIn(meta, unidentifiedAttribute) === 'true');
+  return device === undefined ? cib : failure('fencing-unidentified', { device: device.id });
 }
 
 /** Only the devices that it can identify stay in use. The status names the others, with the remedy. */

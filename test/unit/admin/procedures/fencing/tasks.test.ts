@@ -4,7 +4,7 @@ import { addFencing } from '../../../../../src/admin/procedures/fencing/add.ts';
 import type { FencingRequest } from '../../../../../src/admin/procedures/fencing/add-plan.ts';
 import { readSetup } from '../../../../../src/admin/procedures/fencing/devices.ts';
 import type { FencingSteps } from '../../../../../src/admin/procedures/fencing/host-steps.ts';
-import { identifyMachines } from '../../../../../src/admin/procedures/fencing/identify.ts';
+import { checkIdentified, identifyMachines } from '../../../../../src/admin/procedures/fencing/identify.ts';
 import type { Evidence } from '../../../../../src/admin/procedures/fencing/match.ts';
 import { removeFencing } from '../../../../../src/admin/procedures/fencing/remove.ts';
 import type { RunningPair } from '../../../../../src/admin/procedures/runner/running-pair.ts';
@@ -270,6 +270,7 @@ it('disables the device of a replaced node that it cannot identify, until the co
   world.evidence = 'none';
   await identifyMachines(world.pair, ['node2']);
   expect(unidentified()).toEqual(['fence-node2']);
+  expect(await checkIdentified(world.pair)).toMatchObject({ problem: { fields: { device: 'fence-node2' } } });
   world.evidence = 'uuid';
   await add(true);
   expect(unidentified()).toEqual([]);
