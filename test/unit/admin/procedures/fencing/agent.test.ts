@@ -139,6 +139,7 @@ beforeEach(() => {
 });
 
 vi.mock('../../../../../src/admin/procedures/rolling/move-all.ts', () => ({
+  returnToData: async () => success(undefined),
   moveAllTo: async (_: unknown, node: string) => success(Object.assign(world, { active: node })),
 }));
 vi.mock('../../../../../src/admin/procedures/rolling/ready.ts', () => ({

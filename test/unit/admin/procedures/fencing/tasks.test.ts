@@ -118,6 +118,7 @@ vi.mock('../../../../../src/client/connection.ts', () => ({
     action === 'on' ? success(Object.assign(world, { off: undefined })) : world.reset('fence', node),
 }));
 vi.mock('../../../../../src/admin/procedures/rolling/move-all.ts', () => ({
+  returnToData: async () => success(undefined),
   moveAllTo: async (_: unknown, node: string) => success(Object.assign(world, { active: node })),
 }));
 vi.mock('../../../../../src/admin/procedures/rolling/ready.ts', () => ({
