@@ -52,11 +52,18 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
     const needed = async () => (await describeDatabase(node.installation)).needs;
     expect((await needed()).collationLibraries).toEqual([]);
     await node.sql("CREATE DATABASE shop ENCODING 'UTF8' TEMPLATE template0");
-    await valuesOf(node.installation, 'CREATE TABLE public.names (name text COLLATE "de-x-icu" PRIMARY KEY)', 'shop');
+    // conda-forge builds some versions without ICU.
+    const hasIcu = (await node.sql("SELECT 1 FROM pg_collation WHERE collname = 'de-x-icu'")) !== '';
+    const collation = hasIcu ? 'de-x-icu' : 'C';
+    await valuesOf(
+      node.installation,
+      `CREATE TABLE public.names (name text COLLATE "${collation}" PRIMARY KEY)`,
+      'shop',
+    );
     const same = await needed();
-    expect(same.collationLibraries).toMatchObject([{ name: 'ICU' }]);
+    expect(same.collationLibraries).toMatchObject(hasIcu ? [{ name: 'ICU' }] : []);
     expect(await checkReplica('node2', { location, needs: same, setAside: [] })).toMatchObject({ ok: true });
-    for (const name of ['glibc', 'ICU'] as const) {
+    for (const name of hasIcu ? (['glibc', 'ICU'] as const) : (['glibc'] as const)) {
       const other = { ...same, collationLibraries: [{ name, version: '2.17' }] };
       expect(await checkReplica('node2', { location, needs: other, setAside: [] })).toMatchObject({
         problem: { code: 'postgresql-collations-differ', fields: { found: expect.stringMatching(/^\d/) } },
