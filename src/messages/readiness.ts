@@ -49,6 +49,11 @@ export const readinessMessages = {
     advice:
       'Run "pairbeat move {node}" first, or give it its own address with --address. If that data is worthless, stop the unit on {node}.',
   },
+  'service-data-recorded': {
+    what: '{unit} last ran on {node}, and had its data in {folder} there, but it would be started on {active}.',
+    advice:
+      'Run "pairbeat move {node}" first. To use the copy of {active} instead, run "pairbeat allow old-data {unit}" there.',
+  },
   'readiness-difference': {
     what: 'The hosts differ for {resource}: {text}.',
     meaning: 'After a failover, clients may get another result.',

@@ -92,6 +92,8 @@ export interface CheckedResource {
   readonly addresses: readonly string[];
   readonly isActive: boolean;
   readonly isActiveAtPeer: boolean;
+  /** The folder for which it stays on this node. */
+  readonly dataFolder?: string;
   /** It is not yet known to be a server without data. */
   readonly awaitsProtection?: true;
   /** For a resource that mounts a file system, the IDs of those that can run on the other host. */

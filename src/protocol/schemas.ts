@@ -243,6 +243,7 @@ export const argumentSchemas = {
     type: 'object',
     properties: {
       unit: { type: 'string', maxLength: 300 },
+      node: { type: 'string', maxLength: 300 },
       choice: { enum: ['new', 'old-data', 'running-twice', 'never-twice'] },
     },
     required: ['unit', 'choice'],

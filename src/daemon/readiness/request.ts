@@ -61,6 +61,7 @@ export function describeResources(
         addresses: own.length > 0 ? own : clusterAddresses,
         isActive: isActive(on[node.options.self]),
         isActiveAtPeer: isActive(on[node.options.peer]),
+        ...(resource.data?.node === node.options.self && { dataFolder: resource.data.folder }),
         ...(resource.awaitsProtection && { awaitsProtection: true }),
         ...(traitsOf(agent).mounts && !runsOnBoth(resource) && { untied: untiedFrom(node, model, resource) }),
       },

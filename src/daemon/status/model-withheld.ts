@@ -1,5 +1,7 @@
 /** Adds the units that may not start on a node (core/node/groups/withheld.ts) to the model and its verdict. */
+
 import type { Problem } from '../../core/base/result.ts';
+import { waitsForProtection } from '../../core/node/attributes/unit-records.ts';
 import { findGroup } from '../../core/node/groups/find-group.ts';
 import { recordFor, withheldHere } from '../../core/node/groups/withheld.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -16,7 +18,8 @@ function entryOf(node: NodeState, { key, id }: ListedResource) {
 export function withRecord(node: NodeState, listed: ListedResource): ListedResource {
   const entry = entryOf(node, listed);
   const { data, takeover } = (entry && recordFor(...entry)) ?? {};
-  if (entry === undefined || (data === undefined && takeover !== 'waits' && !withheldHere(...entry))) return listed;
+  if (entry === undefined || (data === undefined && !waitsForProtection({ takeover }) && !withheldHere(...entry)))
+    return listed;
   const { self, peer, uuid } = node.options;
   // A peer that this daemon has never heard has no known UUID.
   const isAtPeer = data?.node !== self && [undefined, '', data?.uuid].includes(node.peer.uuid);
@@ -34,7 +37,7 @@ export function withRecord(node: NodeState, listed: ListedResource): ListedResou
     servingOn: listed.servingOn.filter((name) => !isLeftOut(name)),
     on: Object.fromEntries(on),
     ...(data && { data: { ...(holder && { node: holder }), folder: data.folder } }),
-    ...(takeover === 'waits' && { awaitsProtection: true }),
+    ...(waitsForProtection({ takeover }) && { awaitsProtection: true }),
   };
 }
 

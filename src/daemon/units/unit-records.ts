@@ -36,8 +36,8 @@ const fileName = 'unit-records.json';
 const parseFile = jsonParser({ type: 'object', additionalProperties: { type: 'string' } });
 const retryMs = 5000;
 const changes = {
-  new: { takeover: 'waits', data: undefined },
-  'never-twice': { takeover: 'waits' },
+  new: { takeover: 'waits' },
+  'never-twice': { takeover: 'forbidden' },
   'running-twice': { takeover: undefined },
 } as const;
 
@@ -86,18 +86,29 @@ export class UnitRecords {
       const runs = found.group.ownership === 'running';
       this.#change(found.unit, ({ data, takeover }) => ({
         data: (data ? data.uuid === options.uuid : runs) ? this.#here(folder) : data,
-        takeover: takeover && runs && (hasCopiedData || isServer) ? (hasCopiedData ? 'waits' : 'harmless') : takeover,
+        takeover:
+          takeover && takeover !== 'forbidden' && runs && (hasCopiedData || isServer)
+            ? hasCopiedData
+              ? 'waits'
+              : 'harmless'
+            : takeover,
       }));
     }
   }
 
-  /** Performs `pairbeat allow`. `new` is for a unit that is about to be added. */
-  async choose({ unit: name, choice }: VerbArguments['chooseForUnit']): Promise<Result<VerbResults['chooseForUnit']>> {
+  /** Performs `pairbeat allow`. `new` is for a unit that is about to be added on `node`. */
+  async choose({
+    unit: name,
+    choice,
+    node: active,
+  }: VerbArguments['chooseForUnit']): Promise<Result<VerbResults['chooseForUnit']>> {
     const node = this.#parts.node();
     const [found] = choice === 'new' ? [] : this.#find(name);
-    const unit = choice === 'new' ? unitName(name) : found?.unit;
+    const unit = found?.unit ?? [unitName(name)].find((one) => choice === 'new' || this.#units().includes(one ?? ''));
     if (unit === undefined) return failure('allow-unknown-unit', { name });
     const former = parseRecord(this.#texts[recordAttribute(unit)])?.data;
+    if (choice === 'new' && former !== undefined && former.node !== (active ?? former.node))
+      return failure('service-data-recorded', { ...former, unit, active: active ?? '' });
     const isElsewhere = former !== undefined && former.uuid !== node.options.uuid;
     const atPeer = found && node.peer.presence === 'up' ? peerStatementOf(node, found.group)?.ownership : undefined;
     if (choice === 'old-data' && isElsewhere && former.uuid === node.peer.uuid && isHeld(atPeer ?? 'stopped'))

@@ -22,7 +22,7 @@ import type { ObservedUnit } from './ended-writers.ts';
 import { hasData, hasUnixListener, presentData, processesOf, stateFoldersOf, usersOf } from './present-data.ts';
 import { type DataFolder, readDataFolders, writeDataFolders } from './record.ts';
 
-const foldersMax = 64;
+const foldersMax = 256;
 /** A proxy writes an answer to a file, and then moves that into its cache. */
 const temporaryMs = 2000;
 const needsCrm = ' The "add" commands need crm mode, to which "pairbeat import haresources" leads.';
@@ -67,7 +67,7 @@ async function update(
   const isGone = ({ unit, file, folder, isTentative }: DataFolder): boolean =>
     services.some((service) => service.isActive && nameOf(service) === unit) &&
     isLocal(file) &&
-    (isTentative ? !isStillData(file) && !hasData(folder, isLocal) : isMissing(folder));
+    (isTentative ? !isStillData(file) && !hasData(folder, isLocal, file === folder) : isMissing(folder));
   const known = stored.filter((one) => !isSettled(one.file) && !isGone(one));
   const seen = (await Promise.all(services.map((service) => foldersOf(service, closed, isLocal)))).flat();
   const isNew = ({ folder, isTentative }: DataFolder): boolean =>
@@ -77,7 +77,7 @@ async function update(
   const all = [...known, ...found].sort((one, other) => Number(one.isTentative ?? 0) - Number(other.isTentative ?? 0));
   // A unit that is stopped on purpose is not listed, but keeps its folders.
   const folders = [...new Set(all.map(({ unit }) => unit))]
-    .flatMap((name) => outermost(all.filter(({ unit }) => unit === name)))
+    .flatMap((name) => outermost(all.filter(({ unit }) => unit === name)).slice(0, 2 * namedFoldersMax))
     .slice(-foldersMax);
   try {
     if (JSON.stringify(folders) !== JSON.stringify(stored)) writeDataFolders(directories.stateDir, folders);
@@ -85,6 +85,15 @@ async function update(
     // A full disk has its own finding, and the folders are still reported.
   }
   return folders;
+}
+
+/** The file may lack a folder that the daemon knows, for example after a full disk. That must not free the unit. */
+function withRecorded(stored: readonly DataFolder[], services: readonly Service[]): DataFolder[] {
+  const all = [...stored];
+  for (const { dataFolder: folder, ...service } of services)
+    if (folder !== undefined && !all.some((one) => isWithin(one.folder, folder)))
+      all.push({ unit: nameOf(service), folder, file: folder, isTentative: true });
+  return all;
 }
 
 /** A file that cannot be examined may still be there. */
@@ -126,7 +135,7 @@ export const dataCheck = (
     observer?.observe(services.map(observedUnit), disks.mountPoints);
     const settlingMs = context.isRequested ? observer?.settlingMs() : 0;
     if (settlingMs) await delay(settlingMs);
-    const stored = readDataFolders(directories.stateDir);
+    const stored = withRecorded(readDataFolders(directories.stateDir), services);
     const all = await update(context, observer?.take() ?? [], stored, disks);
     const staying = all.filter(({ file }) => !disks.isCopied(file));
     // The list is limited, so it begins with one folder of each unit.

@@ -34,7 +34,8 @@ export const staysMounted = (path: string, fstab: string): boolean =>
 /** Returns the file systems that stay with this host. Accepted paths do not count as local. */
 export function localDisks(host: SandboxHost, acceptance?: Acceptance): LocalDisks {
   const accepted = ignoredAfter(acceptance, readRecord(host.directories.stateDir).ignored);
-  const { shown, hidden } = mountsFor(host);
+  // A disk with `noauto` is local too, but it is not observed.
+  const [{ shown, hidden }, observable] = [mountsFor(host, ''), mountsFor(host).shown];
   // A pooler runs as the user of a replicated database.
   const databases = (host.resources ?? []).flatMap(({ parameters }) => parameters['pgdata'] ?? []);
   const copied = orElse([], () => pathsOf(readSets(host.directories)));
@@ -45,7 +46,9 @@ export function localDisks(host: SandboxHost, acceptance?: Acceptance): LocalDis
   const disks = shown.filter(({ type, isWritable }) => isWritable && !/^(tmpfs|ramfs)$/.test(type));
   const fstab = textOf('/etc/fstab');
   return {
-    mountPoints: disks.map(({ path }) => path).filter((path) => staysMounted(path, fstab)),
+    mountPoints: disks
+      .map(({ path }) => path)
+      .filter((path) => staysMounted(path, fstab) && observable.some((one) => one.path === path)),
     isLocal: (path) => disks.some((disk) => disk === mountOf(shown, path)) && !isSettled(path),
     isCopied: (path) => copied.some((top) => isWithin(top, path)),
     isSettled,

@@ -89,7 +89,8 @@ function dataIn(top: string, isLocal: IsLocal, isOwner: (uid: number) => boolean
   return [];
 }
 
-export const hasData = (folder: string, isLocal: IsLocal): boolean => dataIn(folder, isLocal, Boolean).length > 0;
+export const hasData = (folder: string, isLocal: IsLocal, countsRoot: boolean): boolean =>
+  dataIn(folder, isLocal, (uid) => countsRoot || uid !== 0).length > 0;
 
 /** A server that keeps its data in memory may first save it at its stop. Its package has made the folder for that. */
 function awaitedIn(folder: string, isLocal: IsLocal, isDeclared = false): WrittenFile[] {

@@ -32,14 +32,14 @@ const availableBytes = (): number =>
 const mountTable = (): string => readFileSync('/proc/self/mountinfo', 'utf8');
 const fstab = (): string => (existsSync('/etc/fstab') ? readFileSync('/etc/fstab', 'utf8') : '');
 
-export function mountsFor({ isOnClusterMount, resources = [] }: SandboxHost): MountChoice {
+export function mountsFor({ isOnClusterMount, resources = [] }: SandboxHost, table: string = fstab()): MountChoice {
   const mounts = parseMounts(mountTable());
   // An agent that imports a pool names no mount point.
   const movesPool = resources.some(({ agent }) => traitsOf(agent).storage === 'fileSystem' && !traitsOf(agent).mounts);
   const poolOf = ({ type, source }: Mount): string | undefined => (type === 'zfs' ? source.split('/')[0] : undefined);
   const ownPool = mounts.filter(({ path }) => path === '/').map(poolOf);
   const pooled = mounts.filter((one) => movesPool && poolOf(one) !== undefined && !ownPool.includes(poolOf(one)));
-  return chooseMounts(mounts, fstab(), (path) => pooled.some((one) => one.path === path) || isOnClusterMount(path));
+  return chooseMounts(mounts, table, (path) => pooled.some((one) => one.path === path) || isOnClusterMount(path));
 }
 
 /** Each process is killed when its parent ends, and the end of the first one in the namespace ends all others. */

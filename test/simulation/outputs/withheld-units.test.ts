@@ -36,6 +36,12 @@ async function must(pair: VirtualPair, node: Name, ...argv: string[]): Promise<v
   expect(await pairbeat(pair, node, ...argv)).toMatchObject({ code: 0 });
 }
 
+function addScript(pair: VirtualPair): void {
+  const scripts = join(pair.machines.node1.ocfRoot, 'init.d');
+  mkdirSync(scripts);
+  writeFileSync(join(scripts, 'store'), '#!/bin/sh\n', { mode: 0o755 });
+}
+
 async function observe(pair: VirtualPair, node: Name, seen: Partial<UnitObservation>): Promise<void> {
   pair.services.get(node)!.observe([{ resource: 'store', hasCopiedData: false, isServer: false, ...seen }]);
   await pair.pass(2000);
@@ -49,9 +55,7 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     const haresources = mode === 'crm' ? '' : 'node1 OCF::Recorder::front store OCF::Recorder::web\n';
     const texts = { timing: lines.join('\n'), haresources, autoFailback, pairbeatConf: 'monitor_interval 5\n' };
     return withVirtualPair(texts, async (pair) => {
-      const scripts = join(pair.machines.node1.ocfRoot, 'init.d');
-      mkdirSync(scripts);
-      writeFileSync(join(scripts, 'store'), '#!/bin/sh\n', { mode: 0o755 });
+      addScript(pair);
       await pair.start(...nodeNames);
       await pair.pass(3000);
       if (mode === 'crm') {
@@ -158,6 +162,24 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
         expect(startsOf(pair, 'node1')).toBe(1);
       }, 'on'));
 
+    it('does not make the end of a maintenance restart the rest of its group', () =>
+      withData(async (pair) => {
+        await must(pair, 'node2', 'move', 'node2', '--force');
+        await must(pair, 'node2', 'maintenance', 'on');
+        pair.shared.log = '';
+        await must(pair, 'node2', 'maintenance', 'off');
+        expect(await placesAfter(pair, 20)).toBe(parted);
+        expect(pair.shared.log).not.toMatch(/(web|front) stop/);
+      }));
+
+    it('is not added again on the host with the old copy', () =>
+      withData(async (pair) => {
+        const addOn = (node: Name) =>
+          pair.finish(ask(pair.machines.node2.runDir, 'chooseForUnit', { unit: 'store', choice: 'new', node }));
+        expect(await addOn('node2')).toMatchObject({ problem: { code: 'service-data-recorded' } });
+        expect(await addOn('node1')).toMatchObject({ ok: true });
+      }));
+
     it('is stopped if a probe finds it running on the old copy', () =>
       withData(async (pair) => {
         for (const node of nodeNames) pair.cutPower(node);
@@ -170,7 +192,8 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       withData(async (pair) => {
         pair.fail('node1', 'store', 'start');
         pair.machines.node1.running.delete('store');
-        await pair.pass(45_000);
+        await pair.pass(500_000);
+        expect(pair.shared.log.split('begin node2 front start').length - 1).toBeLessThanOrEqual(1);
         pair.shared.faults.clear();
         expect(await pair.within(600_000, () => placesOf(pair) === atHome)).toBe(true);
         expect(startsOf(pair, 'node2')).toBe(0);
@@ -229,6 +252,15 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     it.each([
       ['with a fence device', 'device', async () => {}, moved],
       ['if it is a server', 'none', (pair) => observe(pair, 'node1', { isServer: true }), moved],
+      [
+        'but not as a server for which that was forbidden',
+        'none',
+        async (pair) => {
+          await must(pair, 'node1', 'allow', 'running-twice', 'store', '--undo');
+          await observe(pair, 'node1', { isServer: true });
+        },
+        parted,
+      ],
       ['if that was allowed', 'none', (pair) => must(pair, 'node1', 'allow', 'running-twice', 'store'), moved],
       [
         'but not with copied data',
@@ -271,5 +303,23 @@ it('mounts no shared disk on silence while the pair of init awaits its protectio
     expect(await placesAfter(pair, 30)).toBe('node1: ; node2: front');
     await must(pair, 'node2', 'confirm-off', 'node1', '--yes');
     expect(await placesAfter(pair, 15)).toBe('node1: ; node2: front store web');
+  });
+});
+
+it('starts a line that has only such a unit on the host with the data, although the peer owns it', {
+  timeout: 120_000,
+}, () => {
+  const timing = 'keepalive 1\ndeadtime 5\ninitdead 10';
+  return withVirtualPair({ timing, haresources: 'node2 store\n', autoFailback: 'off' }, async (pair) => {
+    addScript(pair);
+    await pair.start('node1');
+    await pair.pass(15_000);
+    await observe(pair, 'node1', { folder });
+    await pair.start('node2');
+    await pair.pass(10_000);
+    pair.cutPower('node1');
+    expect(await placesAfter(pair, 20)).toBe('node1: ; node2: ');
+    await pair.start('node1');
+    expect(await placesAfter(pair, 20)).toBe('node1: store; node2: ');
   });
 });

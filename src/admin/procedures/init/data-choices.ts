@@ -55,5 +55,5 @@ export const waitingNotes = (status: StatusReport | undefined): string[] =>
     );
 
 /** From now on, the units are taken over without protection only once they are seen to be servers without data. */
-export const recordAsNew = (runDir: string, units: readonly string[]): Promise<Result<unknown>> =>
-  inOrder(...units.map((unit) => () => ask(runDir, 'chooseForUnit', { unit, choice: 'new' })));
+export const recordAsNew = (runDir: string, units: readonly string[], node?: string): Promise<Result<unknown>> =>
+  inOrder(...units.map((unit) => () => ask(runDir, 'chooseForUnit', { unit, choice: 'new', ...(node && { node }) })));

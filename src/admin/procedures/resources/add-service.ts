@@ -101,7 +101,7 @@ function hostChanges(context: TaskContext, plan: ServicePlan): TaskStep[] {
         const active = await awaitAnchor(context, plan);
         if (!active.ok) return active;
         return inOrder(
-          () => on(pair.nodes[0]).recordAsNew({ unit }),
+          () => on(pair.nodes[0]).recordAsNew({ unit, active: active.value }),
           () => on(peerOf(pair, active.value)).stop({ unit }),
           () => on(active.value).start({ unit, watchMs }),
         );

@@ -56,7 +56,7 @@ export interface HostSteps {
   /** Fails with the unit's log unless the unit keeps running for `watchMs`. */
   readonly start: UnitStep<{ readonly watchMs: number }>;
   readonly stop: UnitStep;
-  readonly recordAsNew: UnitStep<unknown, unknown>;
+  readonly recordAsNew: UnitStep<{ readonly active: string }, unknown>;
   /** Whether systemd would still skip a start, because the unit was a resource. */
   readonly isGuarded: UnitStep<unknown, boolean>;
   readonly hasPostgresql: NodeStep<object, boolean>;
@@ -121,7 +121,7 @@ export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
       const use = await surveyUse(run, own.value, mounts);
       return success({ unit: own.value, triggers: triggers.value, mainNames, dataChoices: choices, ...use });
     },
-    recordAsNew: ({ unit }) => recordAsNew(runDir, [unit]),
+    recordAsNew: ({ unit, active }) => recordAsNew(runDir, [unit], active),
     async setEnabled({ unit, isEnabled }) {
       const before = await readUnit(run, unit);
       if (!before.ok) return before;

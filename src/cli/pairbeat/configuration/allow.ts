@@ -18,7 +18,7 @@ const texts = {
   'running-twice': ({ unit }: VerbResults['chooseForUnit']): string =>
     `${unit} is now taken over without protection too. If only the links fail, it then runs on both hosts.`,
   'never-twice': ({ unit }: VerbResults['chooseForUnit']): string =>
-    `Unless it is a server without data, ${unit} is now taken over only with protection, or after "pairbeat confirm-off".`,
+    `${unit} is now taken over only with protection, or after "pairbeat confirm-off".`,
 } as const;
 
 export function addAllow(program: Command, session: Session): void {
@@ -26,7 +26,7 @@ export function addAllow(program: Command, session: Session): void {
     .command('allow')
     .addArgument(new Argument('<risk>', 'what the unit may do').choices(['old-data', 'running-twice']))
     .argument('<unit>', 'the unit or its resource')
-    .option('--undo', 'with running-twice: wait for protection or "confirm-off" again')
+    .option('--undo', 'with running-twice: wait for protection or "confirm-off", even for a server')
     .option('-y, --yes', 'with old-data: ask no question at a terminal')
     .description("let a unit start on this host's older data, or be taken over without protection")
     .addHelpText('after', examplesText(['allow old-data redis-server', 'allow running-twice backup.timer']));

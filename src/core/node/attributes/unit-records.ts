@@ -7,8 +7,8 @@ import type { AttributeStore } from './attributes-state.ts';
 export interface UnitRecord {
   /** Each change increases it. */
   readonly serial: number;
-  /** Set for a unit that an administrator has not permitted to run twice. `harmless` is a server without data. */
-  readonly takeover?: 'waits' | 'harmless' | undefined;
+  /** Set for a unit that an administrator has not permitted to run twice. `harmless` is a server without data, and `forbidden` never becomes that. */
+  readonly takeover?: 'waits' | 'harmless' | 'forbidden' | undefined;
   /** The only host with the current data. A replacement has the same name, but another UUID. */
   readonly data?: { readonly uuid: string; readonly node: string; readonly folder: string } | undefined;
 }
@@ -27,10 +27,13 @@ export function parseRecord(text = ''): UnitRecord | undefined {
   if (serial === undefined) return undefined;
   return {
     serial: Number(serial),
-    takeover: takeover === 'waits' || takeover === 'harmless' ? takeover : undefined,
+    takeover: (['waits', 'harmless', 'forbidden'] as const).find((word) => word === takeover),
     data: uuid === undefined ? undefined : { uuid, node, folder },
   };
 }
+
+export const waitsForProtection = ({ takeover }: Partial<UnitRecord>): boolean =>
+  takeover === 'waits' || takeover === 'forbidden';
 
 /** After two changes without contact, the greater text wins. */
 export function newerRecord(one = '', other = ''): string {

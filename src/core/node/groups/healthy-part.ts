@@ -1,4 +1,5 @@
 /** Decides whether a line of haresources stays on this node although one of its resources fails (common-fault.ts). */
+
 import { usPerSecond } from '../../base/types.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeartbeat3Peer, type NodeState } from '../state.ts';
@@ -6,6 +7,7 @@ import { isPeerSick, isServiceAgent, nextMoveUs } from './common-fault.ts';
 import type { GroupState } from './group-state.ts';
 import { isAddress } from './is-address.ts';
 import { failedGroupDelays } from './retry-delay.ts';
+import { isWithheldAtPeer } from './withheld.ts';
 
 /** If the group has run well here for this long, the peer's failure had another cause and may have been repaired. */
 const healthyRunUs = 120 * usPerSecond;
@@ -16,10 +18,16 @@ function hasHealthyPart({ configuration: { resources } }: GroupState, index: num
   return hasService && !resources.slice(index).some(isAddress);
 }
 
+/** The peer could not run the failed resource either. */
+export function failsWithItsData(state: NodeState, group: GroupState, index?: number): boolean {
+  const failed = group.configuration.resources[index ?? -1]?.written ?? group.partial?.resource;
+  return group.wanted?.resources.some((one) => one.written === failed && isWithheldAtPeer(state, group, one)) === true;
+}
+
 /** Returns whether there is such a part, and the peer would do no better. */
 export function keepsHealthyPart(state: NodeState, group: GroupState, index: number): boolean {
   if (!hasHealthyPart(group, index) || isHeartbeat3Peer(state)) return false;
-  if (isPeerSick(state)) return true;
+  if (isPeerSick(state) || failsWithItsData(state, group, index)) return true;
   // The first failure stops the group, so that a node with a witness gives its vote to a peer that is only cut off.
   if (state.peer.presence !== 'up') return group.retry !== undefined || group.partial !== undefined;
   if (peerStatementOf(state, group)?.ownership !== 'startFailed') return false;

@@ -27,6 +27,7 @@ import { findGroup } from './find-group.ts';
 import { sendToGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 import { isUnmanaged } from './maintenance.ts';
+import { isSkippedHere } from './withheld.ts';
 
 /** Marks for stopping every running resource that depends on one which is about to be stopped. */
 export function stopDependents(state: NodeState): void {
@@ -59,6 +60,7 @@ export function dependencyStatus(state: NodeState, { key }: GroupState): Depende
     if (
       base === undefined ||
       base.ownership === 'running' ||
+      isSkippedHere(state, base) ||
       heldStoppingBefore(key, new Set([name]), table).length > 0
     )
       continue;

@@ -7,7 +7,7 @@ import { usPerMs } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { unitOfResource } from '../../config/resources/units.ts';
-import { hasRecords, recordOf, type UnitRecord } from '../attributes/unit-records.ts';
+import { hasRecords, recordOf, type UnitRecord, waitsForProtection } from '../attributes/unit-records.ts';
 import { factsFor } from '../ownership/facts.ts';
 import { evidenceFor } from '../ownership/gate.ts';
 import type { NodeState } from '../state.ts';
@@ -48,7 +48,8 @@ export function withheldHere(
 function ownReason(state: NodeState, group: GroupState, resource: ResourceConfiguration): WithheldReason | undefined {
   const { data, takeover } = recordFor(state, group, resource) ?? {};
   if (data !== undefined) return data.uuid === state.options.uuid ? undefined : 'old-data';
-  if (takeover !== 'waits' || state.peer.presence === 'up' || ranHereLast(state, group, resource)) return undefined;
+  if (!waitsForProtection({ takeover }) || state.peer.presence === 'up' || ranHereLast(state, group, resource))
+    return undefined;
   const facts = factsFor(state, group);
   const peer = { ...facts.peer, initdeadPassed: true };
   const evidence = evidenceFor({ ...facts, mayAct: true, ownState: 'stopped', peer });
@@ -68,6 +69,11 @@ export function isWithheldAtPeer(state: NodeState, group: GroupState, resource: 
   const data = recordFor(state, group, resource)?.data;
   return data !== undefined && data.uuid !== state.peer.uuid;
 }
+
+/** In crm mode, returns whether the later members of a group run without this one. */
+export const isSkippedHere = (state: NodeState, group: GroupState): boolean =>
+  startableResources(state, group).length === 0 &&
+  traitsOf(group.configuration.resources[0].type).storage === undefined;
 
 /** Returns the resources of the group's active list that may run here. */
 export const startableResources = (state: NodeState, group: GroupState): ResourceConfiguration[] =>

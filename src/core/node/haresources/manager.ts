@@ -71,6 +71,8 @@ export const haresources: Manager = {
     if (isInStandby(state)) return settleInStandby(state, group);
     if (group.ownership !== 'stopped') return;
     const permit = permitStart(startFactsFor(state, group));
+    if (!permit.ok && permit.problem.code === 'start-refused-withheld' && needsStandingOffer(state, group))
+      sendToGroup(state, group, { type: 'offer' });
     if (!permit.ok) return;
     // A step, the handling of one event, does a bounded amount of work. Further starts follow in the next.
     if (mustStartNow(state, group) || !isStepFull(state)) startGroup(state, group, 'start', permit.value);

@@ -8,7 +8,7 @@ import { pauseAfter } from '../../base/back-off.ts';
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
 import { skipDelay } from '../groups/back-off.ts';
-import { isPeerSick } from '../groups/common-fault.ts';
+import { countMove, isPeerSick, nextMoveUs } from '../groups/common-fault.ts';
 import { sendToGroup } from '../groups/group-driver.ts';
 import type { GroupRetry, GroupState } from '../groups/group-state.ts';
 import { clearMonitorFailures } from '../groups/monitor.ts';
@@ -39,9 +39,14 @@ export function settleFailedGroup(state: NodeState, group: GroupState): void {
   }
   const canPeerServe = atPeer !== 'startFailed' && !isPeerInStandby(state) && dataSideOf(state, group) !== 'self';
   if (peer.presence === 'up' && canPeerServe) return;
-  const dueUs = retry.failedUs + pauseAfter(retry.failures, failedGroupDelays);
-  if (state.nowUs >= dueUs) forgetFailure(state, group, retry, 'group-retried');
-  else arm(state.timers, `failed group ${group.key}`, dueUs);
+  // Each return of the line to its data interrupts the services that the peer runs meanwhile.
+  const isDamped = atPeer === 'running' && dataSideOf(state, group) === 'self' && retry.failures > 2;
+  const dueUs = isDamped
+    ? nextMoveUs(group, retry.failedUs)
+    : retry.failedUs + pauseAfter(retry.failures, failedGroupDelays);
+  if (state.nowUs < dueUs) return arm(state.timers, `failed group ${group.key}`, dueUs);
+  if (isDamped) countMove(group, retry.failedUs, state.nowUs);
+  forgetFailure(state, group, retry, 'group-retried');
 }
 
 function currentRetry({ nowUs, options }: NodeState, group: GroupState): GroupRetry {

@@ -7,7 +7,7 @@ import { countMove, isPeerSick } from '../groups/common-fault.ts';
 import { stopGroup } from '../groups/group-driver.ts';
 import { type GroupState, isListSettled } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
-import { keepsHealthyPart } from '../groups/healthy-part.ts';
+import { failsWithItsData, keepsHealthyPart } from '../groups/healthy-part.ts';
 import { hasFailedAtPeer, peerCanTake } from '../groups/monitor.ts';
 import { failedGroupDelays } from '../groups/retry-delay.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
@@ -51,7 +51,8 @@ function addRest(state: NodeState, group: GroupState): void {
 }
 
 function isPeersTurn(state: NodeState, group: GroupState): boolean {
-  if (isHandingOver(state) || isPeerInStandby(state) || isPeerSick(state)) return false;
+  if (isHandingOver(state) || isPeerInStandby(state) || isPeerSick(state) || failsWithItsData(state, group))
+    return false;
   if (!hasFailedAtPeer(state, group)) return peerCanTake(state, group);
   return !keepsHealthyPart(state, group, group.configuration.resources.length);
 }

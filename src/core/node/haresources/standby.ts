@@ -2,10 +2,12 @@
  * The rules for a node in lasting standby (`pairbeat standby`). It stops its groups, starts none, and offers the peer
  * each group that runs nowhere. These are ordinary offers, so the gate is unchanged and an earlier release accepts them.
  */
+
 import type { Problem } from '../../base/result.ts';
 import { sendToGroup, stopGroup } from '../groups/group-driver.ts';
 import { type GroupState, isListSettled } from '../groups/group-state.ts';
 import { isInHandover } from '../groups/handover-phase.ts';
+import { dataSideOf, startableResources } from '../groups/withheld.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isStepFull } from '../pace.ts';
 import { isInStandby, isPeerInStandby } from '../standby-state.ts';
@@ -51,7 +53,9 @@ export function settleInStandby(state: NodeState, group: GroupState): void {
  * probes, renames and removes only stopped groups, and a handover ends only when its offers have.
  */
 export function needsStandingOffer(state: NodeState, group: GroupState): boolean {
-  if (!isInStandby(state) || isPeerInStandby(state) || !isReady(state) || isInHandover(state, group.key)) return false;
+  const needsPeer =
+    isInStandby(state) || (dataSideOf(state, group) === 'peer' && startableResources(state, group).length === 0);
+  if (!needsPeer || isPeerInStandby(state) || !isReady(state) || isInHandover(state, group.key)) return false;
   if (group.wanted === undefined || group.isNew === true || !isListSettled(group)) return false;
   return peerStatementOf(state, group)?.ownership === 'stopped';
 }

@@ -125,6 +125,12 @@ describe('the check of the data', () => {
     expect(await check([])).toBe('');
   });
 
+  it('keeps the folder that the daemon has recorded, although the file of folders lacks it', async () => {
+    upload('shop.service');
+    const services = [{ ...serviceOf(), isActive: true, dataFolder: `${folder}/uploads` }];
+    expect(await check([], { services })).toContain(`${folder}/uploads`);
+  });
+
   it('ends a finding when a volume has the file, or the loss is accepted', async () => {
     await check([upload('shop.service')]);
     expect(await check([], { isOnClusterMount: (path) => path.endsWith('a.png') })).toBe('');
