@@ -182,7 +182,7 @@ it('says why the service has ended on the other host', async () => {
   await killAt('verify');
   const on = { node1: { state: 'stopped' }, node2: { state: 'running' } };
   const resources = ['cache', 'nginx'].map((id) => ({ id, key: id, servingOn: ['node2'], on }));
-  const status = async () => success({ cluster: { nodes: [], resources } } as never);
+  const status = async () => success({ cluster: { nodes: [], resources, verdict: { reasons: [] } } } as never);
   const parts = fake.runs.parts({ pair: { ...pair, status } });
   const report = async (notes: Map<string, string>) =>
     (await addVolume.report(fake.runs.record!.plan as never, parts, notes)).lines.join(' ');
