@@ -55,8 +55,11 @@ export function withDataBlockers(
       .filter((node) => node !== data?.node)
       .map((node): VerdictFinding => ({ node, resource: id, code: findingCodes.data, level: 'blocker', text }));
   });
-  const isOldCopy = ({ node, folder, resource }: VerdictFinding): boolean =>
-    folder !== undefined && held.some(({ id, data }) => id === resource && data?.node !== node);
+  // Nobody should repair the old copy, for example by adding a missing file to it.
+  const isOldCopy = ({ node, folder, resource, text }: VerdictFinding): boolean =>
+    held.some(
+      ({ id, data }) => id === resource && data?.node !== node && (folder || text.includes(`${data?.folder}/`)),
+    );
   return [...findings.filter((one) => !isOldCopy(one)), ...blockers];
 }
 

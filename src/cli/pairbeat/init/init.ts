@@ -72,12 +72,13 @@ export function addInit(program: Command, session: Session): void {
     try {
       if (alone !== undefined) session.finish(await (await import('./one-host.ts')).actOnThisHost(invocation, flags));
       else {
-        const [{ setUp }, { askAboutData }] = await Promise.all([
+        const [{ setUp }, { withDataQuestions }] = await Promise.all([
           import('./set-up.ts'),
           import('../data-questions.ts'),
         ]);
-        const code = await setUp(invocation, peer, flags);
-        session.finish(await askAboutData(session, defaultDirectories.runDir, flags, code));
+        session.finish(
+          await withDataQuestions(session, defaultDirectories.runDir, flags, () => setUp(invocation, peer, flags)),
+        );
       }
     } finally {
       for (const signal of endingSignals) process.off(signal, onSignal);

@@ -47,7 +47,7 @@ export function addReadiness(program: Command, session: Session): void {
     .option('--always', 'with accept: also accept later changes of the named items, or the loss of their data')
     .addOption(new Option('--undo', 'with accept: report the differences again').conflicts('always'))
     .option('--no-rehearsal', 'do not rehearse the takeover first, although the pair does so by itself')
-    .addOption(new Option('--judge-data').hideHelp())
+    .option('--judge-data', 'has no effect, because data that would stay behind always counts')
     .description('check now whether each node could serve, and compare the hosts; this changes nothing')
     .addHelpText(
       'after',

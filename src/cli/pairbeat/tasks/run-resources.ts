@@ -13,7 +13,7 @@ import type { ServiceAddress } from '../../../admin/setup-files.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { isUnitName } from '../../../core/config/resources/units.ts';
 import { taskRecordName } from '../../../protocol/procedures.ts';
-import { askAboutData } from '../data-questions.ts';
+import { withDataQuestions } from '../data-questions.ts';
 import { composeFileOf, readServiceAddress } from '../init/request.ts';
 import { performTask, printResult } from './perform-task.ts';
 import type { TaskCall } from './task-command.ts';
@@ -73,10 +73,10 @@ export function readRemovedName(operands: readonly string[]): Result<{ readonly 
     : success({ name });
 }
 
-export async function runAddService(call: TaskCall<ServiceFlags>): Promise<number> {
-  const code = await performTask(call, addService, () => readServiceRequest(call.operands[0], call.flags));
-  return askAboutData(call.session, call.directories.runDir, call.flags, code);
-}
+export const runAddService = (call: TaskCall<ServiceFlags>): Promise<number> =>
+  withDataQuestions(call.session, call.directories.runDir, call.flags, () =>
+    performTask(call, addService, () => readServiceRequest(call.operands[0], call.flags)),
+  );
 
 export const runAddAddress = (call: TaskCall<AddressFlags>): Promise<number> =>
   performTask(call, addAddress, () => {
