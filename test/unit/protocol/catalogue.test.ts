@@ -62,6 +62,10 @@ const otherHyphenatedWords = new Set(
     no-watchdog
     not-found
     no-slot
+    posix-extended
+    old-data
+    never-twice
+    running-twice
     other-disks
     program-exposed
     program-refused
