@@ -51,6 +51,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat upgrade': '--help',
   'pairbeat guard-units': '--help',
   'pairbeat health-failover': '--help',
+  'pairbeat allow': 'old-data absent',
   'pairbeat request': 'show',
   'pairbeat watchdog-test': '--help',
   'pairbeat unmanage': 'absent',
