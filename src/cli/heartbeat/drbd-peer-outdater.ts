@@ -108,7 +108,8 @@ Mark the peer's copy of a DRBD resource as outdated (a fence-peer handler).
   -r RESOURCE  the DRBD resource (default: $DRBD_RESOURCE)
   -p PEER      the name of the peer (default: $DRBD_PEER or $DRBD_PEERS)
   -t SECONDS   how long to wait for the peer (default: ${defaultSeconds})
-With a fence device, the peer counts as unreachable only after it has been fenced.
+  --wait-for-fencing
+               the default: with a fence device, the peer counts as unreachable only after its fencing
 Exit codes: 4 outdated, 3 already inconsistent, 5 the peer is unreachable,
 6 the peer is primary and unchanged, 20 failed or unknown, 1 wrong usage.\n`;
   (code === 0 ? terminal.out : terminal.error)(text);

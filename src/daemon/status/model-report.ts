@@ -245,7 +245,7 @@ function problemsOf(losses: Losses, node: Engine['node']): ReadonlyMap<Loss, Pro
     firstOfUnit.set(unit, obstacle);
     const text = JSON.stringify(obstacle);
     const entry = merged.get(text) ?? { obstacle, keys: new Set<string>(), of: [] };
-    entry.keys.add(resource.key);
+    entry.keys.add(resource.data ? resource.id : resource.key);
     entry.of.push(loss);
     merged.set(text, entry);
   }

@@ -28,6 +28,11 @@ const { awaitService, ask, setUnitGuard } = vi.hoisted(() => ({
 vi.mock('../../../../src/admin/unit-guard.ts', () => ({ setUnitGuard }));
 const setHealthFailover = vi.hoisted(() => vi.fn());
 vi.mock('../../../../src/admin/health-failover.ts', () => ({ setHealthFailover }));
+const recordAsNew = vi.hoisted(() => vi.fn());
+vi.mock('../../../../src/admin/procedures/init/data-choices.ts', async (original) => ({
+  ...(await original<object>()),
+  recordAsNew,
+}));
 vi.mock('../../../../src/admin/procedures/init/await-service.ts', () => ({ awaitService }));
 vi.mock('../../../../src/client/connection.ts', async (original) => ({ ...(await original<object>()), ask }));
 const runDrill = vi.hoisted(() => vi.fn());
@@ -62,6 +67,7 @@ beforeEach(() => {
   vi.mocked(localHost).mockImplementation(() => beta.open(real.localHost));
   vi.mocked(askLine).mockResolvedValue('code');
   awaitService.mockResolvedValue(success(undefined));
+  recordAsNew.mockResolvedValue(success(undefined));
   setUnitGuard.mockResolvedValue(success(undefined));
   setHealthFailover.mockResolvedValue(success(undefined));
   ask.mockResolvedValue(failure('not-running'));
@@ -80,6 +86,7 @@ it('prints one JSON document for each outcome, without the key', async () => {
   expect(await init(`${setUp} --dry-run`)).toMatchObject({ outcome: 'dry-run', changed: false });
   const answer = await init(setUp);
   expect(answer).toMatchObject({ outcome: 'set-up', changed: true, files: { 'ha.cf': beta.read('ha.d/ha.cf') } });
+  expect(recordAsNew).toHaveBeenCalledWith(expect.any(String), ['nginx']);
   expect(JSON.stringify(answer)).not.toContain(/^1 sha256 (\S+)/m.exec(beta.read('ha.d/authkeys'))![1]);
   expect(await init(setUp)).toMatchObject({ outcome: 'already-set-up', changed: false });
 });
