@@ -30,6 +30,8 @@ const everydayCommands = asJson(
 /** The status follows `readiness`, so that it has the results of both nodes. The lab has no systemd, so `guard-units` is refused. */
 const hostCommands = asJson(
   'pairbeat',
+  // After the commands below, an upgrade has nothing left to turn on.
+  ...['upgrade --dry-run', 'upgrade --yes'],
   ...['readiness', 'readiness accept', 'readiness accept --undo', 'health-failover', 'guard-units', 'status'],
   ...['health-failover --off', 'request', 'request add', 'request remove', 'resume'],
 );
