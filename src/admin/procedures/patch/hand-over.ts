@@ -38,6 +38,8 @@ function judge(before: ClusterModel, now: ClusterModel, node: string): Result<vo
 
 async function viewOf({ pair }: TaskContext, cluster: ClusterModel, to: string): Promise<MoveView | undefined> {
   const from = peerOf(cluster, to);
+  // A forced patch leaves a unit with its data, so the requests that pass now cannot all pass after the move.
+  if (cluster.resources.some(({ data }) => data?.node === from)) return undefined;
   const moving = movableFrom(cluster, from).flatMap(({ members }) => members);
   const round = { from, to, keys: [], addresses: moving.flatMap(({ address }) => address ?? []) };
   return (await openClientView(nodeAsker(pair.directories.runDir), round))(from, to);
