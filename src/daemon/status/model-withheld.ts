@@ -57,9 +57,10 @@ export function withDataBlockers(
   });
   // Nobody should repair the old copy, for example by adding a missing file to it.
   const isOldCopy = ({ node, folder, resource, text }: VerdictFinding): boolean =>
-    held.some(
-      ({ id, data }) => id === resource && data?.node !== node && (folder || text.includes(`${data?.folder}/`)),
-    );
+    held.some(({ id, data }) => {
+      const folders = [data, ...findings.filter((one) => one.resource === id)].flatMap((one) => one?.folder ?? []);
+      return id === resource && data?.node !== node && (folder || folders.some((one) => text.includes(`${one}/`)));
+    });
   return [...findings.filter((one) => !isOldCopy(one)), ...blockers];
 }
 
