@@ -228,6 +228,14 @@ const resourceCases: Record<string, Case> = {
     undefined,
     true,
   ],
+  unidentified: [
+    'true',
+    (option) =>
+      prepared(cibOf(`<primitive id="f" class="stonith" type="fence_apc">${meta(option)}</primitive>`)).fencing
+        .devices[0]?.isUnidentified,
+    undefined,
+    true,
+  ],
   'migration-threshold': ['1', withMeta(onNode1(['a'], failed('a'))), '', moves],
   'failure-timeout': ['30s', (option) => firstResource(dummy('a', meta(option))).failureTimeoutMs, undefined, 30_000],
   'multiple-active': [
