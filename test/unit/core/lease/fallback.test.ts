@@ -6,7 +6,7 @@ import type { NodeOptions } from '../../../../src/core/node/settings.ts';
 import { noDevices, WitnessedPair } from './witnessed-pair.ts';
 
 const { isWitnessOnly: _isWitnessOnly, ...timeouts } = noDevices;
-const strip = { name: 'strip', type: 'fence_apc' };
+const strip = { name: 'strip', type: 'fence_apc', hasPowerQuery: true } as const;
 const fencing: FencingSettings = { ...timeouts, devices: [strip], probeIntervalMs: 2000 };
 const names = ['node1', 'node2'] as const;
 
