@@ -268,7 +268,7 @@ const notNeeded: Readonly<Record<string, string>> = {
   'records of the data and the files of the old hosts': 'record.json files state.json undo.json',
   'made anew, or saved from its source': 'crm fencing fifo reserve',
   'in another directory': `package.json files.json web-firewall.json daemon.json status.json trouble.json contact-probe.json
-    heartbeat-verdicts.json host-calls.json host-lease.json host-services.json listener.json`,
+    heartbeat-verdicts.json host-calls.json host-lease.json host-services.json listener.json hostconfig.json`,
 };
 
 it('saves each stored file, unless it is listed as not needed', () => {
