@@ -172,6 +172,13 @@ export function answerTo(effect: EngineEffect, nowUs: number): EngineEvent | und
           detail: '',
         },
       };
+    // A device is used only after it has reported the peer as on.
+    case 'probeFenceDevice':
+      if (effect.power !== true) return undefined;
+      return {
+        to: 'node',
+        event: { type: 'fenceDeviceProbed', nowUs, device: effect.device, ok: true, detail: '', power: 'on' },
+      };
     case 'unfence':
       return {
         to: 'node',
