@@ -196,11 +196,11 @@ export const manualPages: readonly ManualPage[] = [
     summary: 'fence-peer handler of DRBD for a pair of nodes',
     synopsis: ['drbd-peer-outdater -r RESOURCE -p PEER [-t SECONDS] [--wait-for-fencing]'],
     reference: { page: '../migrate/drbd.md', heading: 'dopd' },
-    tables: 'EXIT STATUS',
+    exitStatus: 'These are the codes of DRBD, which `drbd-peer-outdater --help` lists.',
     examples: [
       [
         'In the resource section of drbd.conf:',
-        'handlers {\n  fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 300 --wait-for-fencing";\n}',
+        'handlers {\n  fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 300";\n}',
       ],
     ],
     seeAlso: ['ha.cf(5)', 'heartbeat(8)'],
