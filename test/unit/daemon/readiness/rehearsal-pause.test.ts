@@ -15,7 +15,7 @@ afterEach(() => vi.useRealTimers());
 it('doubles the pause after each automatic rehearsal without a result, up to an hour', async () => {
   vi.useFakeTimers({ now: 0 });
   const parts = {
-    engine: { node: { options: {} }, transport: {} },
+    engine: { node: { options: {}, groups: [] }, transport: {} },
     directories: { runDir: temporaryDirectory() },
     journal: { trouble() {} },
     host: {
@@ -29,7 +29,7 @@ it('doubles the pause after each automatic rehearsal without a result, up to an 
   const performStep = async () => {
     if (minutes.push(Date.now() / 60_000) === 9) checks.rehearsal = { lastMs: Date.now() };
   };
-  nodeReadiness(parts as never, { resources: () => [], performStep } as never);
+  nodeReadiness(parts as never, { resources: () => [], observe() {}, performStep } as never);
   for (let minute = 0; minute < 250; minute += 1) {
     await checks.run({});
     await vi.advanceTimersByTimeAsync(60_000);

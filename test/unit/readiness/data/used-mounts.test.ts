@@ -51,7 +51,7 @@ it.each<[string, object, object, boolean]>([
     ([id, more]) => ({ id, key: id, on: {}, shouldRun: true, ...more }),
   );
   const calls = { data: { parameters: { directory: '/srv/a' } } };
-  const node = { groups, options: { crm: { stopOrder } } };
+  const node = { groups, options: { self: 'node1', crm: { stopOrder } } };
   const { resources } = describeResources(node as never, model as never, calls as never);
   const services = [{ ...serviceOf('WorkingDirectory=/srv/a'), isActive: true }];
   const text = said(await untiedMountsCheck.run(contextOf([], { resources, services })));

@@ -73,7 +73,7 @@ function status() {
     resourceManager: 'haresources',
     configuration: { autoFailback: world.autoFailback },
     groups: [{ owner: 'node2' }],
-    unitGuard: { isOn: world.isGuardOn },
+    unitGuard: { isOn: world.isGuardOn, units: [] },
     ...(hosts['node1']!.daemon === 'new' && { upgrade: { builds, outdated, lacks } }),
   };
 }
