@@ -1,10 +1,18 @@
 /** The two ways in which the pair ends a lost node. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { KernelHost } from '../../hosts/kernels/host.ts';
 import type { KernelSite } from '../../hosts/kernels/site.ts';
 import { clientAddress } from '../../hosts/network.ts';
 import { startServer } from '../../lab/witness/server.ts';
-import { isProtected } from '../pair.ts';
+import { until } from './pair.ts';
+
+/** Until the folder is a volume, the database stays with its data. The status names that only if the protection works. */
+const isProtected = (host: KernelHost): Promise<unknown> =>
+  until('the pair is PROTECTED, or only its data stays', async () => {
+    const protection = (await host.status())?.protection;
+    return protection?.state === 'PROTECTED' || protection?.reason.includes('keeps data in') === true;
+  });
 
 /** A fenced node stays off, so the story decides when it returns. */
 export async function addStripThatStaysOff({ hosts: [node1] }: KernelSite): Promise<void> {
