@@ -36,10 +36,10 @@ async function must(pair: VirtualPair, node: Name, ...argv: string[]): Promise<v
   expect(await pairbeat(pair, node, ...argv)).toMatchObject({ code: 0 });
 }
 
-function addScript(pair: VirtualPair): void {
+function addScript(pair: VirtualPair, name = 'store'): void {
   const scripts = join(pair.machines.node1.ocfRoot, 'init.d');
   mkdirSync(scripts);
-  writeFileSync(join(scripts, 'store'), '#!/bin/sh\n', { mode: 0o755 });
+  writeFileSync(join(scripts, name), '#!/bin/sh\n', { mode: 0o755 });
 }
 
 async function observe(pair: VirtualPair, node: Name, seen: Partial<UnitObservation>): Promise<void> {
@@ -303,6 +303,34 @@ it('mounts no shared disk on silence while the pair of init awaits its protectio
     expect(await placesAfter(pair, 30)).toBe('node1: ; node2: front');
     await must(pair, 'node2', 'confirm-off', 'node1', '--yes');
     expect(await placesAfter(pair, 15)).toBe('node1: ; node2: front store web');
+  });
+});
+
+it('keeps the unit of a database with its data while the pair of init awaits its protection', {
+  timeout: 120_000,
+}, () => {
+  const texts = { timing: 'keepalive 1\ndeadtime 5\ninitdead 10\ncrm respawn', haresources: '', autoFailback: 'off' };
+  return withVirtualPair(texts, async (pair) => {
+    addScript(pair, 'mariadb');
+    await pair.start(...nodeNames);
+    await pair.pass(3000);
+    const file = join(pair.machines.node1.runDir, 'start.crm');
+    const configuration = [
+      'property stonith-enabled=false',
+      'property pairbeat-init: enable-fencing-when-ready=true',
+      'primitive store lsb:mariadb',
+      'location home store 1: node1',
+    ];
+    writeFileSync(file, `${configuration.join('\n')}\n`);
+    await crm(pair, 'node1', ['-F', 'configure', 'load', 'update', file]);
+    expect(await placesAfter(pair, 15)).toMatch(/^node1: \w+; node2: $/);
+    await observe(pair, 'node1', { folder });
+    pair.cutPower('node1');
+    await pair.pass(30_000);
+    await must(pair, 'node2', 'confirm-off', 'node1', '--yes');
+    expect(await placesAfter(pair, 15)).toBe('node1: ; node2: ');
+    await must(pair, 'node2', 'allow', 'old-data', 'store');
+    expect(await placesAfter(pair, 15)).toMatch(/^node1: ; node2: \w+$/);
   });
 });
 

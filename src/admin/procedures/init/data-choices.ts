@@ -49,10 +49,10 @@ export const withChoiceHint = (choices: readonly string[]): string[] =>
 export const waitingNotes = (status: StatusReport | undefined): string[] =>
   (status?.protection?.state === 'UNPROTECTED' ? (status.cluster?.resources ?? []) : [])
     .filter(({ awaitsProtection }) => awaitsProtection)
-    .map(
-      ({ id }) =>
-        `Two copies of ${id} could do harm. So until the pair has a fence device or a witness, it is taken over only after "pairbeat confirm-off". "pairbeat allow running-twice ${id}" changes that.`,
-    );
+    .map(({ id, agent }) => {
+      const choice = agent.startsWith('ocf:') ? '' : ` "pairbeat allow running-twice ${id}" changes that.`;
+      return `Two copies of ${id} could do harm. So until the pair has a fence device or a witness, it is taken over only after "pairbeat confirm-off".${choice}`;
+    });
 
 /** From now on, the units are taken over without protection only once they are seen to be servers without data. */
 export const recordAsNew = (runDir: string, units: readonly string[], node?: string): Promise<Result<unknown>> =>

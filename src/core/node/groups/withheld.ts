@@ -22,7 +22,9 @@ export function recordFor(
   group: GroupState,
   resource: ResourceConfiguration,
 ): UnitRecord | undefined {
-  if (crmResource(state.options.crm, group.key)?.awaitsProtection) return { serial: 0, takeover: 'waits' };
+  // A unit such as mariadb.service has the name of a database agent, but only its own record knows its data.
+  if (crmResource(state.options.crm, group.key)?.awaitsProtection && unitOfResource(resource) === undefined)
+    return { serial: 0, takeover: 'waits' };
   const unit = group.isShared || !hasRecords(state.attributes) ? undefined : unitOfResource(resource);
   return unit === undefined ? undefined : recordOf(state.attributes, unit);
 }
