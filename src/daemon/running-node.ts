@@ -72,8 +72,9 @@ export class RunningNode {
     // its real-time priority: the kernel throttles a real-time thread that runs for most of a second, which is longer
     // than a short deadtime. A daemon that must adopt resources in time finishes the warm-up afterwards.
     const warmUp = startWarmUp(this.#parts.configuration, this.#parts.log);
-    const [connected] = await Promise.all([connecting, components.unitRecords.load()]);
+    const [connected, loaded] = await Promise.all([connecting, components.unitRecords.load()]);
     if (!connected.ok) return this.#abortStart(connected, connecting);
+    if (!loaded.ok) return this.#abortStart(loaded, connecting);
     this.#handleSignals();
     // `adopted`: the agent host is that of an earlier daemon, so resources may be running.
     if (connected.value.adopted) warmUp.continueInBackground();

@@ -54,11 +54,14 @@ export class UnitRecords {
   }
 
   /** It must end before the boot, and `begin` must follow the boot at once, so that no start precedes the records. */
-  async load(): Promise<void> {
+  async load(): Promise<Result<unknown>> {
     const read = await this.#parts.disk.read(fileName);
-    const parsed = parseFile(read.ok ? new TextDecoder().decode(read.value) : '');
-    if (parsed.ok) this.#texts = { ...parsed.value };
+    if (!read.ok || read.value === undefined) return read;
+    const parsed = parseFile(new TextDecoder().decode(read.value));
+    if (!parsed.ok) return failure('file-damaged', { file: fileName });
+    this.#texts = { ...parsed.value };
     this.#stored = JSON.stringify(this.#texts);
+    return parsed;
   }
 
   begin(): void {
