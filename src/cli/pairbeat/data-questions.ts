@@ -1,4 +1,5 @@
 /** After `init` and `add service`, asks what a failover should do with each new folder of data, and runs that command. */
+import { isCopyable } from '../../admin/procedures/init/data-choices.ts';
 import { ask } from '../../client/connection.ts';
 import { publicText } from '../../core/base/public-text.ts';
 import { wrap } from '../common/text.ts';
@@ -44,7 +45,8 @@ async function stayingFolders(runDir: string): Promise<StayingFolder[]> {
 async function settle({ terminal, run }: Session, staying: StayingFolder): Promise<number> {
   const { resource, folder, node, isHere, isCrmMode } = staying;
   const question = (text: string): Promise<string | undefined> => askLine(text, terminal.interrupted);
-  const offered = choices.filter(({ needsCrm }) => isCrmMode || !needsCrm);
+  const canCopy = !isHere || isCopyable(folder);
+  const offered = choices.filter(({ name, needsCrm }) => (isCrmMode || !needsCrm) && (name !== 'copy' || canCopy));
   const head = `${resource} keeps data in ${publicText(folder, 200)} on ${node}. What should happen to it?`;
   terminal.out(
     `\n${wrap(head, terminal.columns, '')}${offered.map((one) => `  ${one.name}: ${one.effect}\n`).join('')}`,

@@ -138,11 +138,12 @@ export const dataCheck = (
     const stored = withRecorded(readDataFolders(directories.stateDir), services);
     const all = await update(context, observer?.take() ?? [], stored, disks);
     const staying = all.filter(({ file }) => !disks.isCopied(file));
-    // The list is limited, so it begins with one folder of each unit.
+    // The list is limited, but it has one folder of each unit.
     const firsts = staying.filter((one) => one === staying.find(({ unit }) => unit === one.unit));
-    const findings = [...new Set([...firsts, ...staying])].flatMap(({ unit, folder }): ReadinessFinding[] => {
+    const named = [...new Set([...firsts, ...staying])].slice(0, Math.max(namedFoldersMax, firsts.length));
+    const findings = named.flatMap(({ unit, folder }): ReadinessFinding[] => {
       const { id: resource, kind } = services.find((service) => nameOf(service) === unit) ?? {};
-      const text = choicesText(unit, folder) + (kind === 'call' ? '' : needsCrm);
+      const text = choicesText(unit, folder, disks.isLocal) + (kind === 'call' ? '' : needsCrm);
       return resource === undefined ? [] : [{ resource, level: 'warning', text, folder }];
     });
     const resources = [...new Set(services.map(({ id }) => id))];
@@ -163,7 +164,7 @@ export const dataCheck = (
     });
     return {
       checked: resources.map((resource) => ({ resource, what: 'written data' })),
-      findings: findings.slice(0, namedFoldersMax),
+      findings,
       units: (await Promise.all(units)).flat(),
     };
   },

@@ -14,7 +14,7 @@ import { mountsFor, type SandboxHost } from '../sandbox/sandbox.ts';
 import { parseProperties } from '../unit-properties.ts';
 import { textOf } from '../units/unit-files.ts';
 import { entryAt, type IsLocal, isData, mountedData } from './data-files.ts';
-import { presentData, stateFoldersOf } from './present-data.ts';
+import { hasDatabase, presentData, stateFoldersOf } from './present-data.ts';
 
 /** Further folders are named when these are settled. */
 export const namedFoldersMax: number = 8;
@@ -93,15 +93,16 @@ function betterPlace(folder: string): string | undefined {
   return foreignParent(folder) ? 'a folder whose parents only root can change' : undefined;
 }
 
-export function choicesText(unit: string, folder: string): string {
+/** A copy of a database that is in use is damaged. */
+export const canCopy = (folder: string, isLocal: IsLocal): boolean =>
+  refusalOf(folder, []) === undefined && !isAnonymousVolume(folder) && !hasDatabase(folder, isLocal);
+
+export function choicesText(unit: string, folder: string, isLocal: IsLocal): string {
   const path = folder.length <= 70 ? asArgument(folder) : 'FOLDER';
   const place = betterPlace(folder);
   const replicate = place
     ? `Move it into ${place} and replicate that with "pairbeat add volume"`
     : `Replicate it with "pairbeat add volume ${path} --device DEVICE"`;
-  const copy =
-    refusalOf(folder, []) === undefined && !isAnonymousVolume(folder)
-      ? `, copy files that rarely change with "pairbeat add files ${path}",`
-      : '';
+  const copy = canCopy(folder, isLocal) ? `, copy files that rarely change with "pairbeat add files ${path}",` : '';
   return `${unit} keeps data in ${publicText(folder, 200)}, which no failover takes along. ${replicate}${copy} or let the peer start without it with "pairbeat readiness accept --always ${path}".`;
 }

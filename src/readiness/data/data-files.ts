@@ -2,6 +2,7 @@
 
 import { lstatSync, realpathSync, type Stats } from 'node:fs';
 import { dirname } from 'node:path';
+import { isDatabaseFile } from '../../core/kept-files/refusals.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
 import { isLog, isVolatile } from '../units/provided-paths.ts';
@@ -28,15 +29,15 @@ const dispensableFile = /[._-](log[.-][^/]*|pid|lo?ck|te?mp|swp|cache)$|\/(lock|
 /** Kafka, LevelDB and RocksDB give their write-ahead logs only a number. */
 const databaseFile = /\.(sqlite3?|db3?|rdb|aof|[lmt]db|ibd|wal)(-wal)?$|\/(?!20\d{6}\.)\d{6,}\.log$/i;
 
-const isSqlite = (file: string): boolean =>
-  orElse(false, () => readPlainFile(file, 15)?.toString() === 'SQLite format 3');
+export const isDatabase = (file: string): boolean =>
+  databaseFile.test(file) || orElse(false, () => isDatabaseFile(file, readPlainFile(file, 16)?.toString() ?? ''));
 
 /** It may read the file, so ask `IsLocal` first. */
 export function isData(file: string): boolean {
   if (!file.startsWith('/') || isVolatile(file) || ofTheHost.test(file) || regenerated.test(file)) return false;
   const isDispensable =
     isLog(file) || dispensableFile.test(file) || dispensableFolder.test(file.replace(ownFolder, ''));
-  return !isDispensable || databaseFile.test(file) || isSqlite(file);
+  return !isDispensable || isDatabase(file);
 }
 
 export const entryAt = (path: string): Stats | undefined =>

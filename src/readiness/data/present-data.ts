@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { orElse, textAt } from '../../io/health/kernel-files.ts';
 import { propertyOf, type UnitProperties } from '../unit-properties.ts';
 import { listOf } from '../units/unit-files.ts';
-import { entryAt, type IsLocal, isData, type WrittenFile, withFolder } from './data-files.ts';
+import { entryAt, type IsLocal, isData, isDatabase, type WrittenFile, withFolder } from './data-files.ts';
 
 const processesMax = 32;
 /** A server opens its data before its clients' sockets. */
@@ -75,7 +75,7 @@ export const stateFoldersOf = (properties: UnitProperties): string[] =>
   );
 
 /** Returns one data file of the folder. It follows no link. */
-function dataIn(top: string, isLocal: IsLocal, isOwner: (uid: number) => boolean): WrittenFile[] {
+function dataIn(top: string, isLocal: IsLocal, counts: (file: string) => boolean): WrittenFile[] {
   const folders = isLocal(top) && entryAt(top)?.isDirectory() ? [top] : [];
   let left = entriesMax;
   for (const folder of folders)
@@ -83,14 +83,18 @@ function dataIn(top: string, isLocal: IsLocal, isOwner: (uid: number) => boolean
       const file = join(folder, entry.name);
       left -= 1;
       if (entry.isDirectory() && isLocal(file)) folders.push(file);
-      else if (entry.isFile() && isLocal(file) && isData(file) && isOwner(entryAt(file)?.uid ?? 0))
-        return [{ folder: top, file }];
+      else if (entry.isFile() && isLocal(file) && isData(file) && counts(file)) return [{ folder: top, file }];
     }
   return [];
 }
 
+const isOfUser = (file: string): boolean => Boolean(entryAt(file)?.uid);
+
 export const hasData = (folder: string, isLocal: IsLocal, countsRoot: boolean): boolean =>
-  dataIn(folder, isLocal, (uid) => countsRoot || uid !== 0).length > 0;
+  dataIn(folder, isLocal, (file) => countsRoot || isOfUser(file)).length > 0;
+
+export const hasDatabase = (path: string, isLocal: IsLocal): boolean =>
+  isDatabase(path) || dataIn(path, isLocal, isDatabase).length > 0;
 
 /** A server that keeps its data in memory may first save it at its stop. Its package has made the folder for that. */
 function awaitedIn(folder: string, isLocal: IsLocal, isDeclared = false): WrittenFile[] {
@@ -103,7 +107,7 @@ export function presentData(properties: UnitProperties, isLocal: IsLocal): Writt
   const name = propertyOf(properties, 'Id').replace(/(@.*)?\.\w+$/, '');
   if (name === '') return [];
   // A package keeps files of root there too.
-  const conventional = [`/var/lib/${name}`, `/var/spool/${name}`].flatMap((top) => dataIn(top, isLocal, Boolean));
+  const conventional = [`/var/lib/${name}`, `/var/spool/${name}`].flatMap((top) => dataIn(top, isLocal, isOfUser));
   const declared = stateFoldersOf(properties).flatMap((top) => dataIn(top, isLocal, () => true));
   const pids = processesOf(properties);
   const isChroot = (): boolean =>

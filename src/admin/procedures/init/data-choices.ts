@@ -8,7 +8,7 @@ import type { Host } from '../../../readiness/check.ts';
 import type { Access } from '../../../readiness/containers/engine.ts';
 import { plannedPaths } from '../../../readiness/containers/mounts.ts';
 import { generatedWorkload, isDockerStopped, workloadOf } from '../../../readiness/containers/workload.ts';
-import { choicesText, plannedFolders } from '../../../readiness/data/choices.ts';
+import { canCopy, choicesText, localDisks, plannedFolders } from '../../../readiness/data/choices.ts';
 import { parseProperties } from '../../../readiness/unit-properties.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import type { UnitFacts } from './host.ts';
@@ -30,15 +30,18 @@ export async function dataChoices(
   mounts: readonly string[] = [],
 ): Promise<string[]> {
   const isOnClusterMount = (path: string): boolean => mounts.some((mount) => isWithin(mount, path));
+  const host = { directories, isOnClusterMount };
   const choices = units.map(async (unit) => {
     const shown = await run(['systemctl', 'show', '--', unit.id]);
     if (!shown.ok) return [];
     const sources = await containerPaths(unit, shown.value, 'writable').catch(() => []);
-    const folders = plannedFolders(shown.value, { directories, isOnClusterMount }, sources);
-    return folders.map((folder) => choicesText(unit.id, folder));
+    const folders = plannedFolders(shown.value, host, sources);
+    return folders.map((folder) => choicesText(unit.id, folder, localDisks(host).isLocal));
   });
   return (await Promise.all(choices)).flat();
 }
+
+export const isCopyable = (folder: string): boolean => canCopy(folder, () => true);
 
 export const withChoiceHint = (choices: readonly string[]): string[] =>
   choices.length === 0

@@ -79,15 +79,17 @@ it('names a folder once, and none that lies in another', () => {
   expect(outermost(folders)).toEqual([{ folder: '/srv/a' }, { folder: '/srv/ab' }]);
 });
 
+const isLocal = () => true;
+
 it('offers a copy only where "add files" allows one', () => {
-  expect(choicesText('shop.service', '/srv/shop')).toMatch(
+  expect(choicesText('shop.service', '/srv/shop', isLocal)).toMatch(
     /add volume \/srv\/shop .*add files \/srv\/shop".*--always \/srv\/shop"/,
   );
-  expect(choicesText('mariadb.service', '/var/lib/mysql')).not.toContain('add files');
+  expect(choicesText('mariadb.service', '/var/lib/mysql', isLocal)).not.toContain('add files');
 });
 
 it("puts no service's odd name into a command", () => {
-  const text = choicesText('shop.service', '/srv/a;reboot\n');
+  const text = choicesText('shop.service', '/srv/a;reboot\n', isLocal);
   expect(text.match(/"pairbeat [^"]*"/g)?.join()).not.toContain('reboot');
   expect(text).not.toContain('\n');
 });
@@ -97,6 +99,6 @@ it.each([
   ['/var/lib/dpkg/status', 'a folder of its own'],
   ['/tmp/wiki/data', 'a folder whose parents only root can change'],
 ])('advises no volume at %s, which "add volume" refuses', (folder, place) => {
-  expect(choicesText('shop.service', folder)).toContain(`Move it into ${place} and`);
-  expect(choicesText('shop.service', folder)).not.toContain('--device');
+  expect(choicesText('shop.service', folder, isLocal)).toContain(`Move it into ${place} and`);
+  expect(choicesText('shop.service', folder, isLocal)).not.toContain('--device');
 });

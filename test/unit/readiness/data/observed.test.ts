@@ -37,6 +37,11 @@ vi.mock('../../../../src/io/health/kernel-files.ts', async (original) => {
   };
 });
 
+vi.mock('../../../../src/core/kept-files/refusals.ts', async (original) => ({
+  ...(await original<object>()),
+  refusalOf: () => undefined,
+}));
+
 const pause = vi.hoisted(() => ({ meanwhile() {} }));
 vi.mock('node:timers/promises', () => ({ setTimeout: async () => pause.meanwhile() }));
 
@@ -77,6 +82,23 @@ describe('the check of the data', () => {
       `warning: shop.service keeps data in ${folder}/db,`,
     ]);
     for (const descriptor of open) fs.closeSync(descriptor);
+  });
+
+  it.each([
+    ['data.mdb', '', false],
+    ['store/notes', 'SQLite format 3\0', false],
+    ['wal/m/1/_00001.wal', '', false],
+    ['pages/start.html', '<html>', true],
+  ])('for a folder with %s, offers a copy only if that is no database', async (name, content, isOffered) => {
+    put(`${folder}/uploads/${name}`, content);
+    expect((await check([upload('shop.service')])).includes('add files')).toBe(isOffered);
+  });
+
+  it('names the choices of each unit, also of the ninth', async () => {
+    const units = [...'abcdefghij'].map((id) => `${id}.service`);
+    const services = units.map((unit) => ({ ...serviceOf(`Id=${unit}`), id: unit, unit, isActive: true }));
+    const closed = units.map((unit) => ({ path: put(`${folder}/${unit}/a.png`, ''), unit, uid: 4711 }));
+    expect((await check(closed, { services })).match(/\S+(?= keeps data in)/g)).toEqual(units);
   });
 
   it('names a file that is written through a mapping, after its descriptor was closed', async () => {
