@@ -36,6 +36,7 @@ export const protectionMessages: MessageTable = {
     advice:
       'Add a witness (docs/configure/witness.md) or fence devices ("pairbeat add fencing" in crm mode; docs/configure/fencing.md).',
   },
+  'protection-units-wait': { what: 'But these are taken over only after "pairbeat confirm-off": {resources}.' },
   'protection-wrong-outlet': {
     what: 'The fence device {device} of {node} reports {other} as off although it runs, so it could confirm a fencing that has not happened.',
     advice: 'Correct the address or the outlet in the parameters of {device}.',

@@ -15,7 +15,7 @@ import { holdsWritesAlone } from '../../core/protection/last-protection.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
-import type { GroupReport, NodeReport, StatusReport } from '../../protocol/status.ts';
+import type { GroupReport, NodeReport, Protection, StatusReport } from '../../protocol/status.ts';
 import { presentTroubles } from './condition-report.ts';
 import { limitedReasons } from './limited-reasons.ts';
 import { earlierFailureReasons } from './model-failures.ts';
@@ -78,6 +78,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     losses.get(resource)!.some(({ lost, obstacle }) => lost !== name && obstacle !== undefined),
   );
   const unpromoted = missingPrimaries(listed, outlook).map((problem) => reasonOf('down', problem));
+  const ofPair = withWaiting(reasonOf('degraded', withFittingAdvice(pair, inputs)), pair.state, listed);
   const found = [
     ...unpromoted,
     ...[...withheld.values()].map((problem) => reasonOf('down', problem)),
@@ -87,6 +88,10 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...startingUnits(node, listed).map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
+    // The word of the protection shows only one state, and a blocker takes its place.
+    ...(pair.state === 'UNPROTECTED' && blockers.length > 0
+      ? [{ ...ofPair, text: `The pair is also UNPROTECTED. ${ofPair.text}` }]
+      : []),
     ...unprotectedVolumes(pair, listed).map((problem) => reasonOf('degraded', problem)),
     ...sickHosts(node, listed).map(({ state, problem }) => reasonOf(state, problem)),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
@@ -106,7 +111,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
       losses.get(resource)!.map((loss) => [loss.lost, survivalOf(problems.get(loss))]),
     ),
   }));
-  const { text, advice } = blockers[0] ?? reasonOf('degraded', withFittingAdvice(pair, inputs));
+  const { text, advice } = blockers[0] ?? ofPair;
   return {
     cluster: {
       nodes: modelNodes(node, outline, outlook),
@@ -119,6 +124,13 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     },
     protection: { state: isPairReady && blockers.length > 0 ? 'CANNOT FAIL OVER' : pair.state, reason: text, advice },
   };
+}
+
+function withWaiting(reason: VerdictReason, state: Protection, resources: readonly ListedResource[]): VerdictReason {
+  const ids = resources.flatMap(({ id, shouldRun, awaitsProtection }) => (shouldRun && awaitsProtection ? id : []));
+  if (state !== 'UNPROTECTED' || ids.length === 0) return reason;
+  const { what } = describe({ code: 'protection-units-wait', fields: { resources: namesOf([...new Set(ids)]) } });
+  return { ...reason, text: `${reason.text} ${what}` };
 }
 
 /** Marks a resource that runs nowhere because it is, or needs, a resource without a primary. */

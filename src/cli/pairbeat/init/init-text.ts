@@ -18,7 +18,7 @@ export const rollbackTexts = {
 } as const;
 
 const unprotected =
-  'The service survives the loss of a host. But if all links fail while both hosts run, each takes the other for dead, and both run the service until they meet again. That can destroy shared or replicated data.';
+  'If all links fail while both hosts run, each takes the other for dead. Both then run the addresses and the servers without data until they meet again.';
 
 const serviceText = (plan: InitPlan): string =>
   placementsOf(plan)
@@ -43,7 +43,7 @@ export function planText(columns: number, plan: InitPlan, steps: readonly string
     row('deadtime', `${timers.deadtimeMs / 1000} s, with a keepalive every ${timers.keepaliveMs} ms`),
     row('recovery', 'restart a failed resource, move at the third failure, and do not move back'),
     ...(plan.rehearses ? [row('rehearsal', rehearsalPlanText)] : []),
-    ...(purpose.witness === '' ? [row('protection', 'none: if all links fail, both hosts run the service')] : []),
+    ...(purpose.witness === '' ? [row('protection', 'none: if all links fail, both hosts take the address')] : []),
     ...plan.warnings.map((warning) => row('warning', warning)),
     ...steps.map((step, at) => wrap(`${step}.`, columns, '     ', `  ${at + 1}. `)),
     'A failure or Ctrl-C undoes these steps.\n\n',

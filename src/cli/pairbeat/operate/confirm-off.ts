@@ -34,7 +34,8 @@ export function addConfirmOff(program: Command, session: Session): void {
       invocation.terminal.error('Any fence devices are asked first. One that does not answer can take a minute.\n');
     const answer = await ask(runDir, 'confirmOff', { node, ...force }, { timeoutMs: answerTimeoutMs });
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
-    const text = () => `${node} is confirmed off. Its resources now start here: see "pairbeat status".\n`;
+    const text = () =>
+      `${node} is confirmed off. This node now takes over. "pairbeat status" shows what has started.\n`;
     session.finish(succeed(invocation, { node }, text));
   });
 }

@@ -56,6 +56,19 @@ async function expectVerdict(pair: VirtualPair, state: string, canFailOver: bool
 }
 
 describe('crm mode', { timeout }, () => {
+  it('still says UNPROTECTED while something else prevents a failover', () =>
+    withCib([...web, 'property stonith-enabled=false', 'location only site -inf: node2'], async (pair) => {
+      await expectVerdict(pair, 'degraded', false, /The pair is also UNPROTECTED/);
+    }));
+
+  it('names what an unprotected pair does not take over', () => {
+    const disk = 'primitive disk ocf:heartbeat:Filesystem params device=/dev/sdz directory=/srv fstype=ext4';
+    const unprotected = ['property stonith-enabled=false', 'property pairbeat-init: enable-fencing-when-ready=true'];
+    return withCib([...web, disk, ...unprotected], async (pair) => {
+      expect(JSON.stringify(await statusOn(pair, 'node1'))).toContain('only after \\"pairbeat confirm-off\\": disk.');
+    });
+  });
+
   it('describes groups, clones and roles, and asks the scheduler nothing while idle', () =>
     withCib([device, ...web, ...database], async (pair) => {
       const { resources } = await expectVerdict(pair, 'ok', true);
