@@ -141,6 +141,7 @@ async function plan(parts: TaskParts, status: StatusReport): Check {
   if (!chosen.ok) return chosen;
   const { isInterrupting, text } = clientsText(status, restarts);
   const data = { restarts, features, declined, interruptsClients: isInterrupting };
+  let failed: Result<unknown> | undefined;
   const steps = [
     ...restarts.map((node) => ({
       title: `Restart Pairbeat on ${node}, to renew its agent host`,
@@ -148,7 +149,13 @@ async function plan(parts: TaskParts, status: StatusReport): Check {
     })),
     ...features.map((feature) => ({
       title: `Turn on ${featureNames[feature]}`,
-      perform: () => featureSteps[feature].turnOn(parts, chosen.value),
+      // The features are independent, so one that fails its test must not keep the others off.
+      async perform() {
+        const result = await featureSteps[feature].turnOn(parts, chosen.value);
+        if (!result.ok && failed !== undefined) parts.warn(result.problem);
+        if (!result.ok) failed ??= result;
+        return feature === features.at(-1) ? (failed ?? result) : success(undefined);
+      },
     })),
   ];
   const titles = steps.map(({ title }) => title);

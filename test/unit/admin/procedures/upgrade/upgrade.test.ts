@@ -147,13 +147,16 @@ it('changes nothing in a dry run, or without a yes', async () => {
   expect(world.log).toEqual([]);
 });
 
-it.each(whole.slice(0, -1))('continues after a failure of "%s", and repeats nothing', async (event) => {
-  world.failing = event;
-  expect(await run()).toMatchObject({ problem: { rollback: 'kept' } });
-  world.failing = '';
-  await run();
-  expect(world.log).toEqual(whole);
-});
+it.each(whole.slice(0, -1))(
+  'continues after a failure of "%s", which keeps no other feature off, and repeats nothing',
+  async (event) => {
+    world.failing = event;
+    expect(await run()).toMatchObject({ problem: { rollback: 'kept' } });
+    world.failing = '';
+    await run();
+    expect(world.log).toEqual(features.includes(event) ? [...whole.filter((one) => one !== event), event] : whole);
+  },
+);
 
 it('leaves a guard off that was turned off, and says so', async () => {
   world.lacks = ['health'];
