@@ -224,12 +224,15 @@ function stepsOf(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): TaskS
   ].map((step) => ({ ...step, isIrreversible: true }) as TaskStep);
 }
 
+/** Its record names an old host, so the administrator must say which new host has the restored data. */
+const awaitsData = ({ data }: ClusterResource): boolean => data !== undefined && data.node === undefined;
+
 async function checkServing({ pair }: TaskContext): Promise<Result<unknown>> {
   const cluster = await readModel(pair);
   if (!cluster.ok) return cluster;
   const { resources, nodes } = cluster.value;
   const isAbsent = (one: ClusterResource): boolean =>
-    isProbing(cluster.value) || isChanging(one) || (one.shouldRun && one.servingOn.length === 0);
+    isProbing(cluster.value) || isChanging(one) || (one.shouldRun && one.servingOn.length === 0 && !awaitsData(one));
   const absent = resources.find(isAbsent);
   return absent && !nodes.every(({ standby }) => standby) ? failure('service-not-running', { id: absent.id }) : cluster;
 }
@@ -272,6 +275,9 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
       : pair.nodes;
   const file = join(pair.directories.stateDir, settingsFile);
   const last = [
+    ...(cluster.ok ? cluster.value.resources.filter(awaitsData) : []).map(
+      ({ id }) => `  pairbeat allow old-data ${id}`,
+    ),
     ...(restored?.settings ? [`  cibadmin --modify --xml-file ${file}`] : []),
     ...(restored?.stopped.map((id) => `  crm resource start ${id}`) ?? []),
     ...(heldByStandby(backup).length > 0 ? pair.nodes.map((node) => `  pairbeat online ${node}`) : []),
