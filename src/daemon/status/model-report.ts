@@ -88,10 +88,6 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...startingUnits(node, listed).map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
-    // The word of the protection shows only one state, and a blocker takes its place.
-    ...(pair.state === 'UNPROTECTED' && blockers.length > 0
-      ? [{ ...ofPair, text: `The pair is also UNPROTECTED. ${ofPair.text}` }]
-      : []),
     ...unprotectedVolumes(pair, listed).map((problem) => reasonOf('degraded', problem)),
     ...sickHosts(node, listed).map(({ state, problem }) => reasonOf(state, problem)),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
@@ -103,6 +99,10 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...[...split, ...alarms, ...unclearMonitors(node)]
       .filter((alarm) => !followsFromSickness(node, self, alarm))
       .map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
+    // The word of the protection shows only one state, and a blocker takes its place.
+    ...(pair.state === 'UNPROTECTED' && blockers.length > 0
+      ? [{ ...ofPair, text: `The pair is UNPROTECTED. ${ofPair.text}` }]
+      : []),
   ];
   const reasons = limitedReasons(mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]));
   const resources = listed.map((resource) => ({

@@ -286,7 +286,7 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
     ...(restored?.lost.flatMap((lost) => lost.advice({ hostOf, megabytes: backup.megabytes })) ?? []),
     ...(last.length > 0
       ? [
-          `When ${restored?.settings ? 'every "pairbeat add" above has succeeded, and ' : ''}all data is restored and replicated, run:`,
+          `When ${restored?.settings ? 'every "pairbeat add" above has succeeded, and ' : ''}all data is restored and replicated, run on a host that has it:`,
           ...last,
         ]
       : []),

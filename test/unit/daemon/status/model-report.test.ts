@@ -58,7 +58,7 @@ async function expectVerdict(pair: VirtualPair, state: string, canFailOver: bool
 describe('crm mode', { timeout }, () => {
   it('still says UNPROTECTED while something else prevents a failover', () =>
     withCib([...web, 'property stonith-enabled=false', 'location only site -inf: node2'], async (pair) => {
-      await expectVerdict(pair, 'degraded', false, /The pair is also UNPROTECTED/);
+      await expectVerdict(pair, 'degraded', false, /The pair is UNPROTECTED/);
     }));
 
   it('names what an unprotected pair does not take over', () => {
