@@ -15,7 +15,7 @@ export interface FileEvent {
 }
 
 const [FAN_CLOEXEC, FAN_NONBLOCK, FAN_UNLIMITED_QUEUE] = [1, 2, 0x10];
-const [FAN_MARK_ADD, FAN_MARK_FILESYSTEM] = [1, 0x100];
+const [FAN_MARK_ADD, FAN_MARK_IGNORED_MASK, FAN_MARK_IGNORED_SURV_MODIFY, FAN_MARK_FILESYSTEM] = [1, 0x20, 0x40, 0x100];
 const isLittleEndian = endianness() === 'LE';
 const eventBytes = 24;
 
@@ -33,6 +33,12 @@ export class Fanotify {
   watchFileSystem(path: string, actions: number): void {
     const flags = FAN_MARK_ADD | FAN_MARK_FILESYSTEM;
     call('int fanotify_mark(int, uint, uint64, int, str)', this.#descriptor, flags, actions, -1, path);
+  }
+
+  /** The kernel keeps the file's inode in memory, until the file is deleted or the group is closed. */
+  ignore({ descriptor, actions }: FileEvent): void {
+    const flags = FAN_MARK_ADD | FAN_MARK_IGNORED_MASK | FAN_MARK_IGNORED_SURV_MODIFY;
+    call('int fanotify_mark(int, uint, uint64, int, long)', this.#descriptor, flags, actions, descriptor, 0);
   }
 
   /** Returns the number of events. It closes the descriptor of each event for which `keeps` returns false. */

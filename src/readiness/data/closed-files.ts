@@ -25,6 +25,7 @@ const eventsPerTick = 512;
 /** By then, a file has its final name, and a temporary one is deleted. */
 const settleTicks = 4;
 const foldersMax = 128;
+const ignoredMax = 4096;
 
 const folderKey = (unit: string | undefined, path: string): string => `${unit} ${withFolder(path).folder}`;
 
@@ -36,13 +37,16 @@ export class ClosedFiles {
   #units: readonly ObservedUnit[] = [];
   #mountPoints: readonly string[] = [];
   #group: Fanotify | undefined;
+  /** It reports the first write to each file. A busy database must not fill the queue of the closed files. */
+  #writes: Fanotify | undefined;
+  #ignored = 0;
   #timer: NodeJS.Timeout | undefined;
   #ticks = 0;
   readonly #announced = new Set<string>();
-  readonly #onNewFolder: () => void;
+  readonly #onNewFolder: (file: string) => void;
 
   /** A failover would lose the new data until the next run of the checks, so `onNewFolder` asks for one. */
-  constructor(onNewFolder: () => void = () => {}) {
+  constructor(onNewFolder: (file: string) => void = () => {}) {
     this.#onNewFolder = onNewFolder;
   }
 
@@ -51,7 +55,8 @@ export class ClosedFiles {
     this.#units = units;
     if (`${mountPoints}` === `${this.#mountPoints}`) return;
     this.#mountPoints = mountPoints;
-    this.#subscribe();
+    this.#group = this.#subscribe(this.#group, fileActions.closeWrite);
+    this.#writes = this.#subscribe(this.#writes, fileActions.modify);
     for (const { descriptor } of this.#pending.values()) closeSync(descriptor);
     this.#pending.clear();
     clearInterval(this.#timer);
@@ -76,24 +81,44 @@ export class ClosedFiles {
   }
 
   /** It also empties the queue. Without fanotify, as in a container, nothing is observed. */
-  #subscribe(): void {
-    this.#group?.close();
+  #subscribe(former: Fanotify | undefined, actions: number): Fanotify | undefined {
+    former?.close();
     const group =
       this.#mountPoints.length === 0 ? undefined : orElse(undefined, () => new Fanotify(eventsPerTick, 'limited'));
-    for (const path of this.#mountPoints) orElse(undefined, () => group?.watchFileSystem(path, fileActions.closeWrite));
-    this.#group = group;
+    for (const path of this.#mountPoints) orElse(undefined, () => group?.watchFileSystem(path, actions));
+    return group;
   }
 
   #tick(): void {
     this.#ticks += 1;
     this.#ended.sample(this.#units);
-    if (this.#group?.read((event) => this.#hold(event)) === eventsPerTick) this.#subscribe();
+    if (this.#group?.read((event) => this.#hold(event)) === eventsPerTick)
+      this.#group = this.#subscribe(this.#group, fileActions.closeWrite);
+    this.#ignored += this.#writes?.read((event) => this.#noteWrite(event)) ?? 0;
+    if (this.#ignored > ignoredMax) {
+      this.#writes = this.#subscribe(this.#writes, fileActions.modify);
+      this.#ignored = 0;
+    }
     for (const [key, { descriptor, unit, dueTick }] of this.#pending) {
       if (dueTick > this.#ticks) break;
       orElse(undefined, () => this.#settle(key, descriptor, unit));
       closeSync(descriptor);
       this.#pending.delete(key);
     }
+  }
+
+  /** The check itself finds a file that stays open, so this only asks for a check. */
+  #noteWrite(event: FileEvent): false {
+    this.#writes?.ignore(event);
+    const path = readlinkSync(`/proc/self/fd/${event.descriptor}`);
+    const { unit } = this.#writerOf(event.pid);
+    if (unit !== undefined && entryAt(path)?.isFile() && isData(path)) this.#announce(`open ${unit}`, path);
+    return false;
+  }
+
+  #writerOf(pid: number): { readonly unit: string | undefined; readonly hasEnded: boolean } {
+    const groups = /^0::(.*)/m.exec(textAt(`/proc/${pid}/cgroup`))?.[1]?.split(/\/| \(deleted\)/);
+    return { unit: this.#units.find(({ name }) => groups?.includes(name))?.name, hasEnded: groups === undefined };
   }
 
   /** Returns whether it keeps the descriptor. */
@@ -103,10 +128,9 @@ export class ClosedFiles {
     const path = readlinkSync(`/proc/self/fd/${descriptor}`);
     // A mailbox gets its files from a folder named tmp, so the name is judged later.
     if (!isData(`${dirname(dirname(path))}/file`) && !isData(path)) return false;
-    const groups = /^0::(.*)/m.exec(textAt(`/proc/${pid}/cgroup`))?.[1]?.split(/\/| \(deleted\)/);
-    const unit = this.#units.find(({ name }) => groups?.includes(name))?.name;
+    const { unit, hasEnded } = this.#writerOf(pid);
     const key = `${unit} ${dirname(path)}`;
-    if ((groups !== undefined && unit === undefined) || this.#pending.has(key)) return false;
+    if ((!hasEnded && unit === undefined) || this.#pending.has(key)) return false;
     this.#pending.set(key, {
       descriptor,
       unit: unit ?? this.#ended.unitOf(status.uid),
@@ -122,9 +146,13 @@ export class ClosedFiles {
     const isInstalled = unit === undefined && ctimeMs - mtimeMs > settleTicks * tickMs;
     if (nlink === 0 || isInstalled || !isData(path) || this.#settled.size >= foldersMax) return;
     this.#settled.set(key, { path, unit, uid, inode: ino });
-    const folder = folderKey(unit, path);
-    if (this.#announced.has(folder) || this.#announced.size >= foldersMax) return;
+    this.#announce(unit, path);
+  }
+
+  #announce(writer: string | undefined, path: string): void {
+    const folder = folderKey(writer, path);
+    if (this.#announced.has(folder) || this.#announced.size >= 2 * foldersMax) return;
     this.#announced.add(folder);
-    this.#onNewFolder();
+    this.#onNewFolder(path);
   }
 }

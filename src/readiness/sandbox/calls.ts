@@ -5,10 +5,14 @@ import { loadKoffi } from '../../io/system/koffi.ts';
 /** The flags of mount(2). */
 export const mountFlags = { readOnly: 1, noSuid: 2, noDevices: 4, noExec: 8, remount: 32, bind: 4096 } as const;
 
+const declared = new Map<string, (...args: readonly unknown[]) => unknown>();
+
 /** Calls the function with this C prototype, and throws if it fails. */
 export function call(prototype: string, ...args: readonly unknown[]): number {
   const koffi = loadKoffi();
-  const result = Number(koffi.load(null).func(prototype)(...args));
+  const target = declared.get(prototype) ?? koffi.load(null).func(prototype);
+  declared.set(prototype, target);
+  const result = Number(target(...args));
   if (result >= 0) return result;
   const code = getSystemErrorName(-koffi.errno());
   const texts = args.filter((value) => typeof value === 'string' && value.startsWith('/')).slice(0, 2);

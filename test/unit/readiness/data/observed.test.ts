@@ -242,6 +242,21 @@ describe('the observer of closed files', () => {
     expect(onNewFolder).toHaveBeenCalled();
   });
 
+  it('asks for one check when a new file is written and stays open, but not for a log', () => {
+    const onNewFolder = vi.fn();
+    observer.observe([], []);
+    observer = new ClosedFiles(onNewFolder);
+    const [log, data] = ['out.log', 'db/notes'].map((name) => fs.openSync(put(`${folder}/${name}`, ''), 'w'));
+    observer.observe([{ name: unit }], ['/dev/shm']);
+    const callsAfterWrite = (descriptor: number): number => {
+      fs.writeSync(descriptor, 'text');
+      vi.advanceTimersByTime(500);
+      return onNewFolder.mock.calls.filter(([path]) => path.startsWith(folder)).length;
+    };
+    expect([log!, data!, data!].map(callsAfterWrite)).toEqual([0, 1, 1]);
+    for (const descriptor of [log!, data!]) fs.closeSync(descriptor);
+  });
+
   it('reports the file of an ended process without a unit, unless it was unpacked', () => {
     fs.mkdirSync(`${folder}/release`);
     spawnSync('cp', ['/proc/version', `${folder}/upload`]);
