@@ -8,7 +8,8 @@
  *
  * The netstring framing lets a stream be cut into packets. A nonce must never repeat under one key. So each incarnation
  * has a new salt from which its keys are derived, and every packet takes the next counter, including retransmissions
- * and control messages.
+ * and control messages. A machine that resumes from a memory snapshot repeats both, so the second half of each packet's
+ * salt is a keyed hash of its content: only an identical packet gets the same key and nonce again.
  *
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
@@ -21,12 +22,14 @@ export const encryptedStart = '@@@\n';
 
 const encryptionVersion = 1;
 const saltBytes = 16;
+const constantSaltBytes = saltBytes / 2;
 const counterBytes = 8;
 const clearBytes = 2 + saltBytes + counterBytes;
 const tagBytes = 16;
 const keyBytes = 32;
 const nonceBytes = 12;
 const comma = 0x2c;
+const hashed = new ByteBuilder();
 
 export interface PacketNonce {
   /** Unique to the sender's incarnation. */
@@ -80,13 +83,13 @@ export function findEncrypted(bytes: Uint8Array): Result<EncryptedPacket> {
   return success({ keyIndex: clear[1]!, clear, ciphertext: bytes.subarray(length.contentStart + clearBytes, end) });
 }
 
-/** Returns the unverified salt and counter of a packet with valid framing. */
+/** Returns the unverified counter of a packet with valid framing, and the half of its salt that names the incarnation. */
 export function clearPartOf(bytes: Uint8Array): { readonly salt: Uint8Array; readonly counter: number } | undefined {
   const found = findEncrypted(bytes);
   if (!found.ok) return undefined;
   const { clear } = found.value;
   const view = new DataView(clear.buffer, clear.byteOffset + 2 + saltBytes, counterBytes);
-  return { salt: clear.slice(2, 2 + saltBytes), counter: Number(view.getBigUint64(0)) };
+  return { salt: clear.slice(2, 2 + constantSaltBytes), counter: Number(view.getBigUint64(0)) };
 }
 
 /** Returns the plaintext, or `undefined` if the secret or method differs or the packet was altered. */
@@ -102,13 +105,15 @@ export function encryptBytes(plain: Uint8Array, key: EncryptionKey, hashes: Hash
   clear.set([encryptionVersion, key.index]);
   clear.set(nonce.salt, 2);
   new DataView(clear.buffer).setBigUint64(2 + saltBytes, BigInt(nonce.counter));
-  const counter = nonceOf(clear.subarray(2 + saltBytes));
-  const ciphertext = hashes.seal(key.method, deriveKey(key, nonce.salt, hashes), counter, plain, clear);
+  const hash = hashes.hmac('sha256', `pairbeat salt ${key.secret}`, hashed.clear().raw(clear).raw(plain).view());
+  clear.set(bytesFromHex(hash.slice(0, 2 * (saltBytes - constantSaltBytes))), 2 + constantSaltBytes);
+  const [salt, counter] = [clear.subarray(2, 2 + saltBytes), nonceOf(clear.subarray(2 + saltBytes))];
+  const ciphertext = hashes.seal(key.method, deriveKey(key, salt, hashes), counter, plain, clear);
   const length = clear.length + ciphertext.length;
   return new ByteBuilder().text(`${encryptedStart}${length}:`).raw(clear).raw(ciphertext).text(',').finish();
 }
 
-/** Derives a key for this secret, method, purpose and incarnation only, so the counter alone is a safe nonce. */
+/** Derives a key for this secret, method, purpose and salt only. */
 function deriveKey(key: EncryptionKey, salt: Uint8Array, hashes: CipherFunctions): Uint8Array {
   const info = new ByteBuilder().text(`pairbeat sealed packet 1 ${key.method} `).raw(salt).finish();
   return hashes.derive(key.secret, info, keyBytes);

@@ -23,8 +23,8 @@ const knownEnds: Readonly<Record<AuthenticationMethod, string>> = {
   sha256: '0b37c7a8d01b308c14cd7082d10175be37be5856994deecc3e9c8baa8caa9ea3',
   sha512:
     '19156cb521de489ca36d4c9f44ba13ea01d3f0be9438532577826e478d2dbeeafca64b892217a309fb13524968df603b2640641a47a64ae25369324eeff53e4b',
-  aes256gcm: 'ec354962a97541583ef8d02b67de8875bd19c080173e4d14c499a435e33369824d862fd7572ff4',
-  chacha20poly1305: 'b6be24d7170f384b9dc39e4891bd1999edf701f48464af360e9000e9616f85f14fd1c8e6b80754',
+  aes256gcm: '07bb7ea08f36115425ea2486b83b2f4de6f4b26cf12baa12b3dbe7182c04c0b1b947bb98bad8a2',
+  chacha20poly1305: '46eabdc9fe1bd48003f2fc35c0afe936ee628dfc63b0229ff82fe05ab7316d111b04122bc7ed43',
 };
 
 /** Tests every method that `authentication` uses. Fails with authentication-self-test-failed. */

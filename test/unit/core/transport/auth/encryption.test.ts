@@ -20,6 +20,13 @@ const message = messageOf('status', { st: 'up' });
 /** Made by Python's `cryptography` from the description in docs/internals/wire-protocol.md. */
 const frozen = {
   aes256gcm:
+    '4040400a37363a010700010203040506073304b698bf83d87b00000000000001026af0eb8ac428099eae9bde6859ae75f89f7ffd4bcf6d39cccad74e42bf86d4d71805289889ba700bafce09e54d29f4ee57bb2c',
+  chacha20poly1305:
+    '4040400a37363a010700010203040506073304b698bf83d87b00000000000001025fe5979291e05d057600ddd6ca8992eaa67057f9715ad259745d134f2b4e0d7ed676f9fc554556c408afb556c437f098d9c32c',
+};
+/** Release 1.3.0 sends the salt of its incarnation unchanged. */
+const ofEarlierRelease = {
+  aes256gcm:
     '4040400a37363a0107000102030405060708090a0b0c0d0e0f0000000000000102af74beeb26abb687fb3c207b7ceb4cc3f69d315529bcda4cd59bce387504dd9d8d8e4b8e2c179664e60ee89fd83c1c4f0cd52c',
   chacha20poly1305:
     '4040400a37363a0107000102030405060708090a0b0c0d0e0f00000000000001026af15f47e068060e1e789549736bcd4b1f1bcf4cec110913500d060f017ea693bd0530d9a97e522b31daf3df772556e2bb2f2c',
@@ -39,6 +46,19 @@ describe.each(methods)('%s', (method) => {
     expect(sealed.ok && Buffer.from(sealed.value).toString('hex')).toBe(frozen[method]);
     const opened = openPacket(packetOf(method), authentication, hashes);
     expect(opened).toMatchObject({ ok: true, value: { keyIndex: 7, format: 'encrypted', message } });
+  });
+
+  it('opens the packet of release 1.3.0', () => {
+    expect(codeOf(Buffer.from(ofEarlierRelease[method], 'hex'), authentication)).toBe('opened');
+  });
+
+  it('repeats no key stream when a resumed memory snapshot sends other content with the same nonce', () => {
+    const [before, after] = ['a', 'b'].map((letter) => {
+      const content = messageOf('status', { st: letter, same: 'x'.repeat(200) });
+      const sealed = encodePacket(content, authentication, hashes, 'netstring', nonce);
+      return sealed.ok ? Buffer.from(sealed.value).subarray(-200, -100) : Buffer.alloc(0);
+    });
+    expect(before).not.toEqual(after);
   });
 
   it('reports why a packet cannot be decrypted', () => {
