@@ -19,12 +19,12 @@ export const alertAndWebSetupMessages = {
     values: {
       cause: {
         certificate:
-          'Use the name for which the certificate is valid. For a private certificate authority, add --ca-file FILE.',
+          'Give "pairbeat add alert" the name for which the certificate is valid. For a private certificate authority, add --ca-file FILE.',
         connection: 'Name the mail server with --smtp HOST:PORT, and check that this node can reach it.',
         login: 'Check --smtp-user and its password. Some providers require a password that is made for applications.',
         refusal:
           'Check the recipient, and that the server relays for this node. --from sets the sender, and --smtp-user a login.',
-        tls: 'Port 587 usually has STARTTLS, and port 465 TLS from the start. For the latter on another port, add --smtp-tls implicit.',
+        tls: 'Port 587 usually has STARTTLS, and port 465 TLS from the start. For the latter on another port, give "pairbeat add alert" --smtp-tls implicit. With --smtp-tls opportunistic, others on the network can read the alerts.',
         webhook: 'Check the URL, and that this node can reach it. Redirects are not followed.',
       },
     },

@@ -4,7 +4,7 @@
  */
 
 import { linkId, nodeName } from '../base/types.ts';
-import { alertPasswordPath } from './check/alert-login.ts';
+import { alertPasswordPath, isLocalServer } from './check/alert-login.ts';
 import { fencingOf } from './check/fencing.ts';
 import { resourceManagerOf } from './check/resource-manager.ts';
 import { effectiveTiming } from './check/timing.ts';
@@ -137,10 +137,13 @@ function effectiveAlerting(
   const user = scalars.get('alert_smtp_user')?.value;
   const tls = directiveValue({ scalars }, 'alert_smtp_tls');
   const caFile = scalars.get('alert_ca_file')?.value;
+  const smtp = String(directiveValue({ scalars }, 'alert_smtp'));
+  const isChosen = user !== undefined || scalars.has('alert_smtp_tls') || isLocalServer(smtp);
   return {
     targets: alerts,
+    ...(!isChosen && alerts.some(({ kind }) => kind === 'mail') && { isUnverifiedByDefault: true }),
     ...(alertAgentUsers.length === 0 ? {} : { agentUsers: alertAgentUsers }),
-    smtp: String(directiveValue({ scalars }, 'alert_smtp')),
+    smtp,
     smtpTls: tls === 'implicit' ? tls : tls === 'verify' || user !== undefined ? 'verify' : 'opportunistic',
     ...(user === undefined ? {} : { smtpLogin: { user: String(user), passwordFile: alertPasswordPath(directory) } }),
     ...(caFile === undefined ? {} : { caFile: String(caFile) }),

@@ -101,6 +101,8 @@ export interface AlertingConfiguration {
   readonly smtp: string;
   /** With `verify`, mail is sent only over TLS, and only to a server with a valid certificate. `implicit` is the same without STARTTLS. */
   readonly smtpTls: 'opportunistic' | 'verify' | 'implicit';
+  /** Mail goes to a remote server without verified TLS, although no line has chosen that. */
+  readonly isUnverifiedByDefault?: true;
   readonly smtpLogin?: { readonly user: string; readonly passwordFile: string };
   /** A file with further certificate authorities, for mail and webhooks. */
   readonly caFile?: string;

@@ -93,7 +93,13 @@ await runStories(
       'an unknown authority is refused': (site) =>
         isUndone(site, adding(relayAddress).toSpliced(9, 2), /certificate.*--ca-file/),
       'a relay that wants a login refuses without one': (site) =>
-        isUndone(site, ['add', 'alert', 'ops@example.com', '--smtp', relayAddress, '--yes'], / 550 /),
+        isUndone(
+          site,
+          ['add', 'alert', 'ops@example.com', '--smtp', relayAddress, '--smtp-tls', 'opportunistic', '--yes'],
+          / 550 /,
+        ),
+      'a relay without TLS gets no mail': (site) =>
+        isUndone(site, ['add', 'alert', 'ops@example.com', '--smtp', relayAddress, '--yes'], /STARTTLS/),
       'a host without a mail server is told of --smtp': (site) =>
         isUndone(site, ['add', 'alert', 'ops@example.com', '--yes'], /localhost:25.*--smtp/),
       async 'a relay that only one node reaches fails with the name of the other'(site) {
@@ -127,7 +133,10 @@ await runStories(
         );
         server.listen(8080, clientAddress).unref();
         const url = `http://${clientAddress}:8080/hooks/secret-token-of-the-hook`;
-        assert.doesNotMatch(await type(hosts[0], ['add', 'alert', '-', '--yes'], 0, `${url}\n`), /secret-token/);
+        assert.doesNotMatch(
+          await type(hosts[0], ['add', 'alert', '-', '--plain-http', '--yes'], 0, `${url}\n`),
+          /secret-token/,
+        );
         assert.equal(bodies.filter((body) => body.includes('"kind":"test"')).length, 2);
         for (const host of hosts) assert.equal(statSync(host.path('/etc/ha.d/pairbeat.conf')).mode & 0o777, 0o600);
       },

@@ -52,7 +52,7 @@ export function startSink(): Sink {
   const sink: Sink = {
     subjects: [],
     alerts: [],
-    mail: ['ops@example.com', '--smtp', `${clientAddress}:2525`],
+    mail: ['ops@example.com', '--smtp', `${clientAddress}:2525`, '--smtp-tls', 'opportunistic'],
     webhook: `http://${clientAddress}:8025/hook`,
   };
   createServer((socket) => serveMail(socket, sink.subjects))

@@ -111,7 +111,7 @@ await enterHosts(import.meta.url, { packages: [...basePackages, 'postgresql', 's
   await node1.must(['crm', 'configure', 'load', 'update', '-'], { input: fencing });
   await isProtected(node1);
   await pairbeat(node1, 'add', 'alert', ...sink.mail, '--yes');
-  await pairbeat(node1, 'add', 'alert', sink.webhook, '--yes');
+  await pairbeat(node1, 'add', 'alert', sink.webhook, '--plain-http', '--yes');
   const named = process.argv.slice(2);
   for (const [name, story] of Object.entries(stories))
     if ((named.length === 0 || named.includes(name)) && !(await reportStory(name, story))) await printState(site);

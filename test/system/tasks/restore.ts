@@ -85,7 +85,16 @@ function story(site: Site, node1: Host, node2: Host): Story {
         await initPair(site);
         await addStrip(site);
         await task(node1, 'add', 'files', '/etc/nginx');
-        await task(node1, 'add', 'alert', 'ops@example.com', '--smtp', `${clientAddress}:2525`);
+        await task(
+          node1,
+          'add',
+          'alert',
+          'ops@example.com',
+          '--smtp',
+          `${clientAddress}:2525`,
+          '--smtp-tls',
+          'opportunistic',
+        );
         await task(node1, 'add', 'web', '--password-file', '/mnt/shared/password');
         await task(node1, 'add', 'service', projectFile);
         await node1.must(addPostgresql);

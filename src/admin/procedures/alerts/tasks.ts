@@ -1,5 +1,6 @@
 /** The tasks `pairbeat add alert` and `pairbeat remove alert`. */
 import { failure, success } from '../../../core/base/result.ts';
+import { isLocalServer } from '../../../core/config/check/alert-login.ts';
 import type { MessageTarget } from '../../../daemon/alerts/delivery.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { Task, TaskContext, TaskStep } from '../runner/task.ts';
@@ -66,7 +67,7 @@ const configure = ({ changes }: AlertPlan, { pair }: TaskContext): TaskStep[] =>
       };
     });
 
-const isLocal = (files: SettingsFiles): boolean => /^(localhost:|127\.|\[::1\])/.test(serverOf(files));
+const isLocal = (files: SettingsFiles): boolean => isLocalServer(serverOf(files));
 
 function withRequest({ files, haDir, authorities }: AlertSurvey, request: AddAlertRequest): SettingsFiles {
   const { relay, sender } = request;
@@ -80,6 +81,10 @@ function withRequest({ files, haDir, authorities }: AlertSurvey, request: AddAle
     request.targets.some(({ kind }) => kind === 'mail') &&
     settingOf(edited, 'alert_smtp_tls') !== 'implicit'
   )
+    edited = withSetting(edited, 'alert_smtp_tls', 'verify');
+  // A request without recipients comes from `pairbeat upgrade`.
+  const mails = (request.targets.length > 0 ? request.targets : targetsOf(files)).some(({ kind }) => kind === 'mail');
+  if (mails && !isLocal(edited) && !settingOf(edited, 'alert_smtp_tls') && !settingOf(edited, 'alert_smtp_user'))
     edited = withSetting(edited, 'alert_smtp_tls', 'verify');
   if (sender !== undefined) edited = withSetting(edited, 'alert_sender', sender);
   return request.authorities ? withAuthorities(edited, haDir, [...authorities, ...request.authorities]) : edited;

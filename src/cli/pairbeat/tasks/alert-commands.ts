@@ -18,13 +18,13 @@ export const addAlert: TaskCommand<AlertFlags> = {
       .option('--smtp-user <name>', 'log in to it, over verified TLS; the default port is then 587')
       .option('--password-file <file>', 'read the password from a file, or - for standard input')
       .addOption(
-        new Option('--smtp-tls <mode>', 'implicit is verified TLS from the start, which port 465 has anyway').choices([
-          'opportunistic',
-          'verify',
-          'implicit',
-        ]),
+        new Option(
+          '--smtp-tls <mode>',
+          'default for a remote server: verify; implicit is verified TLS from the start, as on port 465',
+        ).choices(['opportunistic', 'verify', 'implicit']),
       )
       .option('--ca-file <file>', 'also trust this certificate authority, for the server or the webhook')
+      .option('--plain-http', 'accept a webhook with http:// on another machine')
       .option('--from <address>', 'the sender (default: the user if that is an address, or pairbeat@NODE)')
       .option('--test', 'send the test even if nothing changes'),
   run: async (call) => (await import('./run-alert.ts')).runAddAlert(call),

@@ -5,6 +5,7 @@ import { type AddAlertRequest, addAlertTask, removeAlertTask } from '../../../ad
 import { unquoted } from '../../../admin/procedures/settings/pasted.ts';
 import { readCertificates } from '../../../admin/procedures/settings/pem.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { isLocalServer } from '../../../core/config/check/alert-login.ts';
 import { readPassword } from './password.ts';
 import { performTask } from './perform-task.ts';
 import type { TaskCall } from './task-command.ts';
@@ -17,6 +18,7 @@ export interface AlertFlags {
   readonly caFile?: string;
   readonly from?: string;
   readonly test?: boolean;
+  readonly plainHttp?: boolean;
 }
 
 const recipientsMax = 20;
@@ -50,6 +52,11 @@ export async function readAddRequest(call: TaskCall<AlertFlags>): Promise<Result
   const words = await wordsOf(call);
   const targets = words.ok ? readTargets(words.value) : words;
   if (!targets.ok) return targets;
+  const urls = targets.value.flatMap((target) => (target.kind === 'webhook' ? new URL(target.url) : []));
+  if (!call.flags.plainHttp && urls.some(({ protocol, host }) => protocol === 'http:' && !isLocalServer(host)))
+    return misuse(
+      'With http://, others on the network can read the URL and the alerts. Use https://, or add --plain-http.',
+    );
   if (targets.value.length > recipientsMax) return misuse(`One command adds up to ${recipientsMax} recipients.`);
   if ((smtp ?? from) !== undefined && !targets.value.some(({ kind }) => kind === 'mail'))
     return misuse('--smtp and --from need a mail address among the recipients.');

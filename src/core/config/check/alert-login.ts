@@ -6,6 +6,10 @@ import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 export const alertPasswordName = 'alert-password';
 export const alertPasswordPath = (directory: string): string => `${directory}/${alertPasswordName}`;
 
+/** `server` is `HOST[:PORT]`. Traffic to loopback needs no TLS. */
+export const isLocalServer = (server: string): boolean =>
+  /^(::1|(localhost|127\.[\d.]+|\[::1\])(:\d+)?)$/i.test(server);
+
 export function checkAlertLogin({ scalars }: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
   const user = scalars.get('alert_smtp_user');
   if (user === undefined) return;

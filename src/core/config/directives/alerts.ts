@@ -63,7 +63,7 @@ export const alertDirectives: readonly Directive[] = [
     usage: 'opportunistic|verify|implicit',
     default: 'opportunistic',
     summary:
-      'With `verify`, mail is sent only over TLS, to a server whose certificate is valid for the host in `alert_smtp`. `implicit` does the same without STARTTLS, for a server that expects TLS from the start on another port than 465. With `opportunistic`, TLS is used if a remote server offers it, and any certificate is accepted, so somebody on the path can read or swallow alerts.',
+      'With `verify`, mail is sent only over TLS, to a server whose certificate is valid for the host in `alert_smtp`. `implicit` does the same without STARTTLS, for a server that expects TLS from the start on another port than 465. With `opportunistic`, TLS is used if a remote server offers it, and any certificate is accepted, so somebody on the path can read or swallow alerts. `pairbeat add alert` and `pairbeat upgrade` set `verify` for a remote server.',
   },
   {
     ...common,

@@ -1,4 +1,5 @@
 /** Writes the texts of ha.cf, haresources and pairbeat.conf for an imported keepalived pair. */
+import { isLocalServer } from '../../config/check/alert-login.ts';
 import { printTime } from '../../config/syntax/values.ts';
 import { printCommand } from './commands.ts';
 import type { KeepalivedNode } from './node.ts';
@@ -125,5 +126,6 @@ function mailLines(nodes: Both<KeepalivedNode>, report: Report): string[] {
     else if (settings.get(directive) !== value)
       report.remark('keepalived-mail-differs', entry, { directive, value: settings.get(directive)! });
   }
+  if (!isLocalServer(settings.get('alert_smtp') ?? 'localhost')) settings.set('alert_smtp_tls', 'verify');
   return [...[...recipients].map((to) => `alert_mail ${to}`), ...[...settings].map((setting) => setting.join(' '))];
 }

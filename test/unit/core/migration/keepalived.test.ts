@@ -217,6 +217,7 @@ describe('checks, notify scripts and mail', () => {
       'notify all name=WEB timeout=86400s /opt/n',
       'alert_mail ops@example.com',
       'alert_smtp 10.0.0.25:2525',
+      'alert_smtp_tls verify',
     ]);
   });
 

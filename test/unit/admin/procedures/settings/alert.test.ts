@@ -11,6 +11,7 @@ import {
   removeAlertTask,
 } from '../../../../../src/admin/procedures/alerts/tasks.ts';
 import { fileSteps, readFiles } from '../../../../../src/admin/procedures/settings/settings-files.ts';
+import { readAddRequest } from '../../../../../src/cli/pairbeat/tasks/run-alert.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { parse } from '../../../core/config/parsing.ts';
@@ -127,7 +128,9 @@ describe('add alert', () => {
     const { nodes, runs } = pairWith();
     await runs.run(addAlertTask, request);
     await runs.run(addAlertTask, { ...request, relay: { server: 'other.example.com:25' } });
-    expect(nodes[1].loaded).toBe('alert_mail ops@example.com\nalert_smtp other.example.com:25\n');
+    expect(nodes[1].loaded).toBe(
+      'alert_mail ops@example.com\nalert_smtp other.example.com:25\nalert_smtp_tls verify\n',
+    );
     expect(readdirSync(nodes[1].haDir)).toEqual(['pairbeat.conf']);
   });
 
@@ -143,6 +146,30 @@ describe('add alert', () => {
     expect([nodes[1].loaded.includes('alert_smtp_user'), nodes[1].tests]).toEqual([true, 2]);
     await runs.run(addAlertTask, { targets, tests: false, relay: { server: 'mail.example.com:25' } });
     expect([nodes[1].tests, runs.lines.join()]).toEqual([4, expect.stringContaining('login at the former')]);
+  });
+
+  it('verifies a remote server for an upgrade only if the tests pass, and respects an explicit choice', async () => {
+    const former = 'alert_mail ops@example.com\nalert_smtp relay\n';
+    const { nodes, runs } = pairWith(former);
+    const upgrade = { targets: [], tests: false };
+    nodes[1].refuses = true;
+    expect(await runs.run(addAlertTask, upgrade)).toMatchObject({ problem: { code: 'alert-test-failed' } });
+    await runs.run(addAlertTask, { targets: [hook], tests: false });
+    expect(nodes.map(({ loaded }) => loaded)).toEqual([former, former]);
+    nodes[1].refuses = false;
+    await runs.run(addAlertTask, upgrade);
+    expect(nodes[1].loaded).toBe(`${former}alert_smtp_tls verify\n`);
+    const chosen = pairWith(`${former}alert_smtp_tls opportunistic\n`);
+    expect(await chosen.runs.run(addAlertTask, upgrade)).toMatchObject({ value: { outcome: 'unchanged' } });
+  });
+
+  it.each([
+    ['http://chat.example.com/a', {}, false],
+    ['http://127.0.0.1.example.com/a', {}, false],
+    ['http://chat.example.com/a', { plainHttp: true }, true],
+    ['http://[::1]:8080/a', {}, true],
+  ])('accepts the webhook %s with %j: %s', async (url, flags, ok) => {
+    expect(await readAddRequest({ operands: [url], flags } as never)).toMatchObject({ ok });
   });
 
   it('finds nothing to do in a dry run that has asked for no password', async () => {
