@@ -88,6 +88,7 @@ export interface Description {
   /** The consequence for the user. It is empty if `what` needs no explanation. */
   readonly meaning: string;
   readonly advice: string;
+  readonly commands?: readonly string[];
 }
 
 /** All message tables by area. The areas are the headings of docs/reference/problems.md, in this order. */
@@ -173,7 +174,8 @@ export function describe(problem: Problem): Description {
     isRole && entry.whatOfRole !== undefined
       ? fillTemplate(entry.whatOfRole, fields).replaceAll(promotedSuffix, '')
       : fill(entry.what);
-  return { what, meaning: fill(entry.meaning), advice: fill(entry.advice) };
+  const commands = entry.commands?.map((command) => fillTemplate(command, fields));
+  return { what, meaning: fill(entry.meaning), advice: fill(entry.advice), ...(commands && { commands }) };
 }
 
 /** Returns the event and its consequence on one line, without the advice. Logs and lists use this form. */

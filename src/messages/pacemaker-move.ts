@@ -117,7 +117,7 @@ const importRemarks: MessageTable = {
     meaning:
       'It gives its vote to the node that serves. A node without the vote stops its resources, whatever no-quorum-policy says, and a node that boots alone waits for its peer.',
     advice:
-      'The switch runs "{command}", which needs an ssh login on that server. Until then a lone node has no quorum.',
+      'The switch runs "{command}", which needs an ssh login on that server, and restarts it if it does not require certificates. Until then a lone node has no quorum.',
   },
   'pacemaker-sbd-disk': {
     what: 'SBD keeps its disks[ ({disks})], and the switch replaces sbd.service by pairbeat-sbd.',

@@ -25,6 +25,20 @@ export const qnetdMessages: MessageTable = {
     meaning: 'Pairbeat does not use it, because any host could then take or fake its vote.',
     advice: 'Start corosync-qnetd with "-s req" (COROSYNC_QNETD_OPTIONS in /etc/default/corosync-qnetd).',
   },
+  'qnetd-open': {
+    what: 'The witness {address} lets a client without a certificate take the vote[, and was not secured: {reason}].',
+    advice:
+      'Run "pairbeat add witness qnetd {address} --ssh USER@HOST", which secures it. Or run these commands as root on the server. All its clients then need a certificate.',
+    commands: [
+      `sed -i '/^COROSYNC_QNETD_OPTIONS=/s/"$/ -s req -c on"/' /etc/default/corosync-qnetd`,
+      'systemctl restart corosync-qnetd',
+    ],
+  },
+  'qnetd-locks-out': {
+    what: 'The witness {address} must require certificates, which would lock out these clusters: {clusters}.',
+    advice:
+      'Give them certificates, and start corosync-qnetd with "-s req -c on". Or use another server. "corosync-qnetd-tool -l -v" there lists the clients.',
+  },
   'qnetd-too-old': {
     what: 'The witness {address} lacks the option "keep active partition".',
     meaning: 'It could take the vote from the node that runs the resources.',

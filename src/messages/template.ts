@@ -9,6 +9,8 @@ export interface MessageTemplate {
   readonly meaning?: string;
   /** The action that the administrator should take. It is omitted if no action is needed. */
   readonly advice?: string;
+  /** The commands to which the advice refers. They are printed one to a line, so that they can be copied. */
+  readonly commands?: readonly string[];
   /** Replaces `what` if the field `group` names the Promoted role of an instance. `{group}` is then the instance. */
   readonly whatOfRole?: string;
   /** Display texts for fields with enumerated values, by field name and then by value. */

@@ -7,6 +7,10 @@ export const upgradeMessages = {
     advice:
       'Install the same package on both nodes, and repeat the command. If both have it, run "heartbeat -R" on {node}, which keeps the services running.',
   },
+  'upgrade-key-rotating': {
+    what: 'The links stay unencrypted, because a rotation of the key is unfinished on {node}.',
+    advice: 'Finish it with "pairbeat rotate-key", and repeat the command.',
+  },
   'upgrade-refused': {
     what: 'The nodes cannot be restarted now.',
     meaning: '{reason}',

@@ -29,6 +29,28 @@ export const witnessSetupMessages: MessageTable = {
     meaning: 'Both nodes could get a vote.',
     advice: 'Run the witness on a third machine, and give its address.',
   },
+  'witness-etcd-plain': {
+    what: 'The witness {address} has no TLS, so anybody on the network can read a password and forge a vote.',
+    advice:
+      'For a single server with Debian\'s etcd, run these commands as root there. All its clients then need the certificate. Copy both files to this node, and add the witness {url} with "--ca cert.pem --cert cert.pem --key key.pem".',
+    commands: [
+      'cd /var/lib/etcd',
+      'openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /O=etcd -addext subjectAltName={subject} -keyout key.pem -out cert.pem',
+      'chown etcd cert.pem key.pem',
+      "printf 'ETCD_%s\\n' LISTEN_CLIENT_URLS=https://0.0.0.0:{port} ADVERTISE_CLIENT_URLS={url} CLIENT_CERT_AUTH=true CERT_FILE=$PWD/cert.pem KEY_FILE=$PWD/key.pem TRUSTED_CA_FILE=$PWD/cert.pem >>/etc/default/etcd",
+      'systemctl restart etcd',
+    ],
+  },
+  'witness-etcd-open': {
+    what: 'The witness {address} accepts writes without credentials, so anybody who reaches it can forge a vote.',
+    advice:
+      'Run these commands where you have its authority as ca.pem. All its clients then need a user. Then add the witness with "--user pairbeat".',
+    commands: [
+      'export ETCDCTL_ENDPOINTS={address} ETCDCTL_CACERT=ca.pem',
+      'etcdctl role add pairbeat && etcdctl role grant-permission pairbeat --prefix readwrite /pairbeat/',
+      'etcdctl user add pairbeat && etcdctl user grant-role pairbeat pairbeat && etcdctl user add root && etcdctl auth enable',
+    ],
+  },
   'witness-file-unreadable': {
     what: '{path} cannot be read: {error}.',
     advice: 'Check the path and its permissions.',

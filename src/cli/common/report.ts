@@ -57,10 +57,11 @@ export function warn({ terminal, request }: Pick<Invocation, 'terminal' | 'reque
 }
 
 export function printProblem(terminal: Terminal, command: string, problem: Problem): void {
-  const { what, meaning, advice } = describe(masked(problem));
+  const { what, meaning, advice, commands = [] } = describe(masked(problem));
   terminal.error(wrap(`${command}: ${what}`, terminal.columns, '  ', ''));
   if (meaning !== '') terminal.error(wrap(meaning, terminal.columns, '  '));
   if (advice !== '') terminal.error(wrap(`${adviceArrow}${advice}`, terminal.columns, '     ', '  '));
+  for (const line of commands) terminal.error(`       ${line}\n`);
 }
 
 /** A problem may quote a line of a file. A usage error only describes the syntax, such as `password=VALUE`. */

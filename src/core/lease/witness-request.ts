@@ -47,5 +47,7 @@ export type WitnessAnswer =
       readonly holder: 'self' | 'peer' | 'nobody' | 'unrecorded';
       readonly isUnbroken?: boolean;
       readonly source?: VoteSource;
+      /** A client without credentials could take the vote. Only the status uses this. */
+      readonly isOpen?: boolean;
     }
   | { readonly ok: false; readonly problem: Problem };

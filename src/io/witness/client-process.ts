@@ -5,14 +5,17 @@
  */
 import { createInterface } from 'node:readline';
 import { failure } from '../../core/base/result.ts';
+import type { WitnessAnswer } from '../../core/lease/witness-request.ts';
 import type { Witness } from '../../ports/witness.ts';
 import { createDurableFiles } from '../files/durable-file.ts';
 import { NameCache } from './dial/name-cache.ts';
 import { encodeLine, monotonicMs, parseToClient, type WitnessContext } from './messages.ts';
 import { openWitness } from './open-witness.ts';
+import { watchOpening } from './opening.ts';
 
 export function runWitnessClient(): void {
   let witness: Witness | undefined;
+  let withOpening = (answer: WitnessAnswer): WitnessAnswer => answer;
   let address = '';
   let names: NameCache | undefined;
   let context: WitnessContext = { deadtimeMs: 0, serviceAddresses: [] };
@@ -36,12 +39,14 @@ export function runWitnessClient(): void {
       witness?.close();
       const { stateDirectory } = message;
       names = new NameCache(stateDirectory === undefined ? undefined : createDurableFiles(stateDirectory));
-      witness = openWitness(message.configuration, message.identity, {
+      const options = {
         joinsTrial: true,
         names,
         deadtimeMs: () => context.deadtimeMs,
         serviceAddresses: () => context.serviceAddresses,
-      });
+      };
+      witness = openWitness(message.configuration, message.identity, options);
+      withOpening = watchOpening(message.configuration, options);
       address = message.configuration.addresses.join(', ');
       return;
     }
@@ -51,7 +56,7 @@ export function runWitnessClient(): void {
       leftMs > 0
         ? await witness.ask(message.request, leftMs, message.agreedId)
         : failure('witness-timeout', { address });
-    process.stdout.write(encodeLine({ id: message.id, answer }));
+    process.stdout.write(encodeLine({ id: message.id, answer: withOpening(answer) }));
   });
 }
 

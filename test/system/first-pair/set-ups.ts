@@ -78,20 +78,42 @@ async function laterFenceDevice(site: Site, mode: string): Promise<void> {
 }
 
 let arbiter: Host | undefined;
+const [cert, key] = ['/mnt/shared/etcd.pem', '/mnt/shared/etcd.key'];
+const certified = ['--ca', cert, '--cert', cert, '--key', key];
 
 async function withEtcd(site: Site, work: (url: string) => Promise<void>): Promise<void> {
   arbiter ??= await site.bootThirdHost('arbiter');
   const host = arbiter;
-  const url = `http://${host.address}:2379`;
+  const url = `https://${host.address}:2379`;
   await boot(host);
+  const subject = ['-subj', '/O=etcd', '-addext', `subjectAltName=IP:${host.address}`];
+  await host.must([
+    'openssl',
+    'req',
+    '-x509',
+    '-newkey',
+    'rsa:2048',
+    '-nodes',
+    ...subject,
+    '-keyout',
+    key,
+    '-out',
+    cert,
+  ]);
   await host.must([
     'systemd-run',
     'etcd',
     '--data-dir=/run/etcd',
     `--listen-client-urls=${url}`,
     `--advertise-client-urls=${url}`,
+    ...[`--cert-file=${cert}`, `--key-file=${key}`, `--trusted-ca-file=${cert}`, '--client-cert-auth'],
   ]);
-  await waitUntil('etcd answers', timeoutMs, async () => (await host.run(['curl', '-f', `${url}/health`])).code === 0);
+  await waitUntil(
+    'etcd answers',
+    timeoutMs,
+    async () =>
+      (await host.run(['curl', '-f', '--cacert', cert, '--cert', cert, '--key', key, `${url}/health`])).code === 0,
+  );
   await work(url).finally(() => host.powerOff());
 }
 
@@ -106,7 +128,8 @@ async function witnessProtects(site: Site): Promise<void> {
 
 function withWitness(site: Site, mode: string): Promise<void> {
   return withEtcd(site, async (url) => {
-    const command = [...addressOnly, '--mode', mode, '--witness', 'etcd'];
+    const command = [...addressOnly, '--mode', mode, ...certified, '--witness', 'etcd'];
+    await isRefused(site, [...command, url.replace('https', 'http')], /has no TLS/);
     await isRefused(site, [...command, url.replace(':2379', ':2378')], /2378/);
     assert.match(await succeeds(site, [...command, url]), /^PROTECTED/m);
     await witnessProtects(site);
@@ -116,7 +139,7 @@ function withWitness(site: Site, mode: string): Promise<void> {
 function laterWitness(site: Site): Promise<void> {
   return withEtcd(site, async (url) => {
     await succeeds(site, [...addressOnly, '--no-drill']);
-    await succeeds(site, ['pairbeat', 'witness', 'add', 'etcd', url]);
+    await succeeds(site, ['pairbeat', 'witness', 'add', 'etcd', url, ...certified]);
     await witnessProtects(site);
   });
 }
@@ -126,7 +149,7 @@ function witnessWithPasswords(site: Site): Promise<void> {
     const [node1] = site.hosts;
     await succeeds(site, [...addressOnly, '--no-drill']);
     for (const name of ['id_ed25519', 'known_hosts']) node1.remove(`/root/.ssh/${name}`);
-    const line = `sudo pairbeat witness add etcd ${url} --peer admin@node2`;
+    const line = `sudo pairbeat witness add etcd ${url} ${certified.join(' ')} --peer admin@node2`;
     const terminal = await openTerminal(node1, `runuser -u admin -- ${line}`);
     await terminal.answer(/password for admin:/, adminPassword);
     await terminal.answer(/continue connecting/, 'yes');

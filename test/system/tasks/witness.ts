@@ -133,10 +133,9 @@ await enterHosts(import.meta.url, { packages: [...basePackages, 'corosync-qnetd'
       },
     },
     readme: {
-      async 'a server that was prepared by the manual signs the certificate over ssh'() {
+      async 'a freshly installed server signs the certificate over ssh, and then requires one'() {
         await newPair();
         const server = await site.bootThirdHost('nas');
-        server.write('/etc/default/corosync-qnetd', 'COROSYNC_QNETD_OPTIONS="-s req"\n');
         server.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'));
         await systemctl(server, 'start', 'corosync-qnetd', 'ssh');
         const add = (flag: string) =>
@@ -146,6 +145,7 @@ await enterHosts(import.meta.url, { packages: [...basePackages, 'corosync-qnetd'
         const stored = [record, unit, dropIn, '/var/lib/heartbeat/witness-change.json'];
         const answer = await keepStoredFiles('witness', site.hosts, () => add('--yes'), stored);
         checkAnswer('add witness', answer);
+        assert.match(await server.must(['corosync-qnetd-tool', '-s', '-v']), /Required \(client certificate required/);
         assert.equal(JSON.parse(answer).protection, 'PROTECTED');
       },
     },

@@ -6,6 +6,7 @@ import { resetSeconds, softdog } from '../../../core/config/runtime/watchdog-dri
 import type { StatusReport } from '../../../protocol/status.ts';
 import { watchdogLink } from '../../../readiness/host/watchdog-check.ts';
 import type { Summary } from '../runner/task.ts';
+import { securingText } from '../witness/secure-server.ts';
 import type { WitnessChoice } from '../witness/steps.ts';
 import type { HostWatchdog } from './host-steps.ts';
 
@@ -14,6 +15,7 @@ export interface WitnessPlan {
   readonly former: WitnessChoice | undefined;
   readonly isOwnName: boolean;
   readonly qnetdLogin: string | undefined;
+  readonly securesServer?: boolean;
   /** The options have named credentials, which only the command itself has. */
   readonly hasGiven: boolean;
   /** The path for ha.cf. */
@@ -85,6 +87,7 @@ export function describePlan({ witness, former, watchdog, hosts, deadtimeMs, ...
     : 'The command sets up no watchdog. Without one, only a fence device can end the services of a node that hangs.';
   const lines = [
     `The witness is ${witness.kind} at ${witness.addresses.join(', ')}, where the pair has the name ${witness.name}.`,
+    ...(plan.securesServer ? [securingText] : []),
     ...hosts.flatMap((host) => hostLine(host, watchdog)),
     ...reboots,
     ...(watchdog === undefined

@@ -17,7 +17,7 @@ import {
   testAccess,
 } from '../witness/add.ts';
 import { onEach, onNode, type PairResult, type SurveyedNode } from '../witness/pair-change.ts';
-import { testPort } from '../witness/server-access.ts';
+import { checkServer } from '../witness/secure-server.ts';
 import type { WitnessAccess } from '../witness/steps.ts';
 import { sameFiles, withCredentials, withDirective } from '../witness/witness-files.ts';
 import { type Stage, type Stages, witnessSteps } from './host-steps.ts';
@@ -69,12 +69,13 @@ async function check(
   // To have a certificate signed is a change, which the first step makes.
   const tested =
     witness.kind === 'qnetd' && !hasGiven
-      ? await testPort(witness.addresses[0]!)
+      ? await checkServer(witness, options)
       : await testAccess(nodes, witness, options);
   if (!tested.ok) return tested;
   const fencing = cib && readSetup(cib.value, pair.nodes);
   const plan: WitnessPlan = {
     ...{ witness, former, watchdog, hasGiven, qnetdLogin: request.qnetdLogin },
+    securesServer: tested.value === true,
     isOwnName: isOwnName(nodes[0]!, witness),
     restarts: watchdog !== undefined && nodes.some((node) => node.status.watchdog?.device !== watchdog),
     hosts: nodes.map(({ name, status }, at) => ({ node: name, present: status.watchdog, ...found.value[at] })),
@@ -85,7 +86,7 @@ async function check(
   };
   const accessOf = tested.value;
   const isInPlace =
-    accessOf !== undefined &&
+    typeof accessOf === 'function' &&
     status.protection.state === 'PROTECTED' &&
     found.value.every(({ isReady }) => isReady) &&
     nodes.every((node) => sameFiles(node.files, stagesOf(node, accessOf(node), watchdog).after));
@@ -104,7 +105,8 @@ function located<Value>({ progress }: TaskContext, result: PairResult<Value>): R
 async function stage(plan: WitnessPlan, given: Given, context: TaskContext): Promise<PairResult<unknown>> {
   const { witness, watchdog, qnetdLogin } = plan;
   if (plan.hasGiven && Object.keys(given).length === 0) return failure('witness-credentials-lost');
-  const options = optionsOf({ ...witness, qnetdLogin }, given, context);
+  const maySecure = async (): Promise<boolean> => plan.securesServer === true;
+  const options = { ...optionsOf({ ...witness, qnetdLogin }, given, context), maySecure };
   const surveyed = await surveyPair(options);
   if (!surveyed.ok) return surveyed;
   const restartable = checkRestart(surveyed.value.nodes, watchdog);

@@ -16,6 +16,7 @@ import {
   type Unfinished,
 } from '../runner/run-procedure.ts';
 import type { NodeProblem, PairResult } from '../witness/pair-change.ts';
+import { securingText } from '../witness/secure-server.ts';
 import { type Both, clusterPort, type Host, type HostFacts } from './host.ts';
 import type { JudgeLinks } from './link-choice.ts';
 import { newKey, onBoth, otherSide, type Pair, surveyBoth, testLinks, undoBoth } from './pair.ts';
@@ -48,6 +49,8 @@ export interface InitParts extends Dialogue {
     services: readonly string[],
   ): Promise<Result<unknown>>;
   readonly drill?: (() => Promise<Result<unknown>>) | undefined;
+  /** Returns whether adding the witness will secure its server. */
+  readonly checkWitness?: (() => Promise<Result<boolean>>) | undefined;
   readonly addWitness?: ((plan: InitPlan) => Promise<PairResult<unknown>>) | undefined;
 }
 
@@ -162,7 +165,10 @@ async function prepare(
 ): Promise<PairResult<Setup>> {
   const planned = planInit(request, facts);
   if (!planned.ok) return planned;
-  const plan = await withRequests(planned.value, request, pair.hosts, facts);
+  const isOpen = (await parts.checkWitness?.()) ?? success(false);
+  if (!isOpen.ok) return isOpen;
+  const warnings = [...planned.value.warnings, ...(isOpen.value ? [securingText] : [])];
+  const plan = await withRequests({ ...planned.value, warnings }, request, pair.hosts, facts);
   for (const { address, devices } of placementsOf(plan)) {
     parts.progress(`Checking that ${address.ip} is free ...`);
     // The hosts take turns, because a simultaneous probe of the other would count as a claim to the address.

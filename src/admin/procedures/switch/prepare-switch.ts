@@ -8,7 +8,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { parseCib, printCib } from '../../../core/cib/xml.ts';
 import type { QnetdWitness } from '../../../core/migration/pacemaker/import-pacemaker.ts';
 import { withOwnDevices } from '../../../core/migration/pacemaker/interfaces.ts';
-import { testPort } from '../witness/server-access.ts';
+import { checkServer } from '../witness/secure-server.ts';
 import { actionsAfterMaintenance, isInMaintenance, unrestOf, withoutFailCounts } from './cluster-checks.ts';
 import {
   addressesOf,
@@ -92,7 +92,10 @@ export async function prepareSwitch(request: SwitchRequest): Promise<Result<Swit
     () => onEach(machines, (machine) => checkWatchdog(machine, from)),
     () => checkStopped(machines, to),
     () => checkConfirmed(machines[0], from),
-    async () => (witness === undefined ? success(undefined) : testPort(witness.address)),
+    async () =>
+      witness === undefined
+        ? success(undefined)
+        : checkServer({ kind: 'qnetd', addresses: [witness.address] }, { given: {} }),
   );
   if (!usable.ok) return usable;
 

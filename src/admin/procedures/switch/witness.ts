@@ -13,7 +13,7 @@ export function addWitness(
   { address, watchdog }: QnetdWitness,
   peerHost: string,
 ): Promise<Result<void>> {
-  const options = ['--peer', peerHost, ...(watchdog === undefined ? [] : ['--watchdog', watchdog])];
+  const options = ['--yes', '--peer', peerHost, ...(watchdog === undefined ? [] : ['--watchdog', watchdog])];
   return inOrder(
     async () => {
       const isAdded = await hasWitness(machines[0]);

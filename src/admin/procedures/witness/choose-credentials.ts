@@ -4,7 +4,7 @@
  */
 
 import { X509Certificate } from 'node:crypto';
-import { type Result, success } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { CredentialName } from '../../../core/config/runtime/witness.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { readWitnessAddress } from '../../../core/config/syntax/witness-address.ts';
@@ -12,7 +12,7 @@ import { checkCredentials, type QnetdCredentials } from '../../../io/witness/qne
 import { enrolOverSsh } from '../../../io/witness/qnetd/enrolment.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { PairOptions, SurveyedNode } from './pair-change.ts';
-import { testPort } from './server-access.ts';
+import { checkServer, secureQnetd, securingText } from './secure-server.ts';
 import type { WitnessChoice } from './steps.ts';
 import { type Credentials, credentialsIn } from './witness-files.ts';
 
@@ -21,6 +21,8 @@ export interface CredentialOptions {
   readonly given: { readonly [Name in CredentialName]?: Uint8Array };
   /** `[USER@]HOST` for the login on the machine of qnetd. Default: the host of the witness. */
   readonly qnetdLogin?: string | undefined;
+  /** Asks whether an open qnetd may be secured. Without it, such a server is refused. */
+  readonly maySecure?: (question: string) => Promise<boolean>;
 }
 
 /** `nodes` begins with this node. */
@@ -32,10 +34,22 @@ export async function chooseCredentials(
   const shared = nodes.map((node) => keptCredentials(node, witness)).find((kept) => kept !== undefined) ?? {};
   if (witness.kind === 'etcd') {
     const given = Object.fromEntries(Object.entries(options.given).map(([name, bytes]) => [name, readText(bytes)]));
-    return success((node) => ({ ...(keptCredentials(node, witness) ?? shared), ...given }));
+    const ca = given['ca.pem'] ?? shared['ca.pem'];
+    const checked = await checkServer(witness, { given: ca === undefined ? {} : { 'ca.pem': Buffer.from(ca) } });
+    return checked.ok ? success((node) => ({ ...(keptCredentials(node, witness) ?? shared), ...given })) : checked;
   }
+  // A wrong address or a refusal must not leave a signed certificate behind.
+  const isOpen = await checkServer(witness, options);
+  if (!isOpen.ok) return isOpen;
+  if (isOpen.value && !(await options.maySecure?.(`${securingText} Go ahead?`)))
+    return failure('qnetd-open', {
+      address: witness.addresses.join(),
+      reason: 'the restart was not confirmed (--yes)',
+    });
   const obtained = await qnetdCredentials(witness, nodes[0]!, shared, options);
   if (!obtained.ok) return obtained;
+  const secured = isOpen.value ? await secureQnetd(witness, options.qnetdLogin) : isOpen;
+  if (!secured.ok) return secured;
   const { ca, cert, key } = obtained.value;
   return success(() => ({ 'ca.pem': ca, 'cert.pem': cert, 'key.pem': key }));
 }
@@ -56,9 +70,6 @@ async function qnetdCredentials(
   const { 'ca.pem': ca = '', 'cert.pem': cert = '', 'key.pem': key = '' } = { ...kept, ...given };
   const present = checkCredentials({ ca, cert, key }, name);
   if (Object.keys(given).length > 0) return present;
-  // A wrong address must not leave a signed certificate behind, or look like a fault of ssh.
-  const listening = await testPort(addresses[0] ?? '');
-  if (!listening.ok) return listening;
   const destination = qnetdLogin ?? readWitnessAddress('qnetd', addresses[0] ?? '')?.host ?? '';
   // The UUIDs of the nodes are the same from either node, and tell this pair from others with the same node names.
   const owner = here.status.nodes

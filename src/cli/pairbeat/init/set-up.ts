@@ -19,6 +19,7 @@ import { unicastLines } from '../../../admin/procedures/init/unicast-lines.ts';
 import type { RunProblem, RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
 import { type AddOptions, addWitness } from '../../../admin/procedures/witness/add.ts';
 import { connectedNode } from '../../../admin/procedures/witness/remote-node.ts';
+import { checkServer, securingText } from '../../../admin/procedures/witness/secure-server.ts';
 import { checkReadiness } from '../../../admin/readiness.ts';
 import { chooseRequests, nodeAsker, noRequestText, storeRequests } from '../../../admin/requests.ts';
 import { setUnitGuard } from '../../../admin/unit-guard.ts';
@@ -148,14 +149,16 @@ function partsOf(call: Call, hosts: Both<Host>): InitParts {
     },
     addRequests: (planned, nodes, services) => addRequests(call, planned, nodes, services),
     drill: flags.drill ? () => drill(interrupted, call) : undefined,
+    checkWitness: server && (() => checkServer(server, { ...server, given })),
     addWitness:
       server &&
-      (({ watchdog }) =>
+      (({ watchdog, warnings }) =>
         addWitness({
           ...server,
           runDir,
           given,
           watchdog,
+          maySecure: async () => warnings.includes(securingText),
           peerSteps,
           interrupted,
           isLocal: false,

@@ -35,6 +35,7 @@ interface WitnessFlags extends CommonOptions, CredentialFlags {
   readonly peer?: string;
   readonly local?: boolean;
   readonly force?: boolean;
+  readonly yes?: boolean;
 }
 
 interface Call {
@@ -48,7 +49,7 @@ const pairFlags = ['peer', 'local'];
 const addFlags = [...pairFlags, 'name', 'watchdog', 'ca', 'cert', 'key'];
 /** The options that each form accepts, besides the common ones. */
 const flagsOf: Readonly<Record<string, readonly string[]>> = {
-  'add qnetd': [...addFlags, 'ssh'],
+  'add qnetd': [...addFlags, 'ssh', 'yes'],
   'add etcd': [...addFlags, 'user', 'passwordFile'],
   remove: [...pairFlags, 'force'],
   status: [],
@@ -83,6 +84,7 @@ export function addWitnessCommand(program: Command, session: Session): void {
   withServerOptions(command, 'also use this existing watchdog device ("pairbeat add witness" finds and prepares one)')
     .option('--peer <host>', "the peer's host name for ssh (default: its node name)")
     .option('--local', 'change only this node, and print the command for the peer')
+    .option('--yes', 'qnetd: do not ask before the server is restarted to require certificates')
     .option('--force', 'remove the witness even if it is the last protection of a volume or a database');
   describeActions(command, actions);
   withCommonOptions(command).action(async ([action = 'status', ...server]: string[], flags: WitnessFlags) => {
@@ -175,7 +177,8 @@ async function add(
   const localCommand = (witness: WitnessChoice): string => localAddCommand(witness, flags);
   const { name, watchdog, ssh: qnetdLogin } = flags;
   const options = { ...pair, kind, addresses, name, watchdog, qnetdLogin, given: given.value, localCommand };
-  const added = await withLock(directories, () => addWitness(options));
+  const maySecure = async (question: string) => flags.yes === true || isConfirmed(question, pair.interrupted);
+  const added = await withLock(directories, () => addWitness({ ...options, maySecure }));
   if (!added.ok) return failOnNode(invocation, added.problem);
   const { witness, status } = added.value;
   if (status !== undefined)

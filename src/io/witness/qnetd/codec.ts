@@ -19,6 +19,7 @@ const options = {
   sequence: 0,
   clusterName: 1,
   tls: 2,
+  clientCertificate: 3,
   error: 6,
   nodeId: 9,
   algorithm: 11,
@@ -80,6 +81,8 @@ export interface ServerMessage {
     | 'unknown';
   readonly sequence?: number;
   readonly supportsTls?: boolean;
+  readonly requiresTls?: boolean;
+  readonly requiresCertificate?: boolean;
   readonly error?: number;
   readonly vote?: number;
   readonly ring?: RingId;
@@ -168,7 +171,8 @@ interface OptionReader {
 /** The options that Pairbeat reads. All others are skipped, as the protocol requires. */
 const optionReaders: Readonly<Record<number, OptionReader>> = {
   [options.sequence]: { bytes: 4, read: (value) => ({ sequence: value.readUInt32BE() }) },
-  [options.tls]: { bytes: 1, read: (value) => ({ supportsTls: value.readUInt8() !== 0 }) },
+  [options.tls]: { bytes: 1, read: (value) => ({ supportsTls: value[0] !== 0, requiresTls: value[0] === 2 }) },
+  [options.clientCertificate]: { bytes: 1, read: (value) => ({ requiresCertificate: value[0] === 1 }) },
   [options.error]: { bytes: 2, read: (value) => ({ error: value.readUInt16BE() }) },
   [options.vote]: { bytes: 1, read: (value) => ({ vote: value.readUInt8() }) },
   [options.keepActive]: { bytes: 1, read: (value) => ({ keepsActive: value.readUInt8() === 1 }) },

@@ -53,6 +53,26 @@ report_ca
 report certificate <"$certificate"
 `;
 
+export const clientsScript: string = `${prologue}
+clients=$(corosync-qnetd-tool -l -v)
+printf "%s\\n" "$clients" | report clients
+`;
+
+/** The last assignment and the last option apply. If the server does not then require certificates, the file is restored. */
+export const secureScript: string = `${prologue}
+file=/etc/default/corosync-qnetd
+if [ -e /etc/sysconfig/corosync-qnetd ]; then file=/etc/sysconfig/corosync-qnetd; fi
+earlier=$(cat "$file")
+options=$(set +u; . "$file"; printf %s "$COROSYNC_QNETD_OPTIONS")
+apply() { printf "%s\\n" "$@" >"$file.new"; sync "$file.new"; mv "$file.new" "$file"; sync -f "$file"; systemctl restart corosync-qnetd; }
+trap "" HUP PIPE
+apply "$earlier" "# Added by Pairbeat." "COROSYNC_QNETD_OPTIONS=\\"$options -s req -c on\\"" &&
+  corosync-qnetd-tool -s -v | grep -q "Required (client certificate required)" && exit
+apply "$earlier"
+echo "the options in $file did not take effect, and were taken back" >&2
+exit 1
+`;
+
 /** Returns the command for ssh that runs a script as root. The script must not contain a single quote. */
 export function remoteCommand(script: string): string {
   return `sh -c '[ "$(id -u)" = 0 ] || exec sudo -n sh -c "$1"; exec sh -c "$1"' sh '${script}'`;

@@ -60,7 +60,7 @@ function isSignedBy(certificate: X509Certificate | undefined, ca: Buffer): boole
 }
 
 /** Runs a script on the witness host. Returns a function that gives each value that the script printed, by its label. */
-async function runScript(
+export async function runScript(
   host: string,
   script: string,
   lines: readonly string[],

@@ -44,6 +44,7 @@ export interface EtcdOptions {
   readonly isStandalone?: boolean;
   /** TLS with client certificates, and a user who may use only the keys below /pairbeat/. */
   readonly isSecure?: boolean;
+  readonly admitsWithoutCertificate?: boolean;
   /** Leaves etcd's own settings. Otherwise elections, password checks and writes are made fast. */
   readonly hasDefaults?: boolean;
 }
@@ -83,7 +84,8 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
   const authority = createAuthority(directory);
   const own = authority.issue('/O=etcd', { ip, name: options.certifiedName });
   const client = authority.issue('/O=pairbeat');
-  const tlsFlags = [`--cert-file=${own.cert}`, `--key-file=${own.key}`, `--trusted-ca-file=${authority.cert}`];
+  const tlsFlags = [`--cert-file=${own.cert}`, `--key-file=${own.key}`];
+  if (!options.admitsWithoutCertificate) tlsFlags.push(`--trusted-ca-file=${authority.cert}`, '--client-cert-auth');
   const peerUrls = ports.slice(count).map((port) => `http://${ip}:${port}`);
   const advertised = options.isStandalone ? ['http://localhost:2380'] : peerUrls;
   const members = peerUrls.map((peerUrl, index) => {
@@ -97,7 +99,7 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
       `--initial-advertise-peer-urls=${advertised[index]}`,
       `--initial-cluster=${advertised.map((url, other) => `m${other}=${url}`).join(',')}`,
       ...(hasDefaults ? [] : fastFlags),
-      ...(isSecure ? [...tlsFlags, '--client-cert-auth'] : []),
+      ...(isSecure ? tlsFlags : []),
     ]);
   });
   const agent = isSecure

@@ -25,7 +25,8 @@ export interface QnetdOptions {
   /** By default the server drops a member after 1.5 s of silence, which a stalled machine can cause. */
   readonly keepsSilentMembers?: boolean;
   readonly heartbeatMaxMs?: number;
-  readonly tls?: 'req' | 'off';
+  readonly tls?: 'req' | 'on' | 'off';
+  readonly admitsWithoutCertificate?: boolean;
   readonly commonName?: string;
   readonly isExpired?: boolean;
   /** Runs with the certificate and the CA of that server, and accepts its clients. */
@@ -126,6 +127,7 @@ export async function startQnetd(options: QnetdOptions = {}): Promise<QnetdServe
     async start() {
       const settings = `nss_db_dir=${options.copyOf?.directory ?? directory},lock_file=${join(directory, 'lock')},local_socket_file=${socket}`;
       const words = ['-f', '-l', host, '-p', String(port), '-s', options.tls ?? 'req', '-S', settings];
+      if (options.admitsWithoutCertificate) words.push('-c', 'off');
       if (options.heartbeatMaxMs) words.push('-S', `heartbeat_interval_max=${options.heartbeatMaxMs}`);
       if (options.keepsSilentMembers) words.push('-S', 'dpd_enabled=off');
       child = spawn('corosync-qnetd', words, { stdio: ['ignore', 'ignore', 'pipe'], detached: options.hasPriority });
