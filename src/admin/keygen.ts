@@ -23,7 +23,7 @@ export interface KeygenOptions {
 const keyBytes = { sha256: 32, sha512: 64, aes256gcm: 32, chacha20poly1305: 32 } as const;
 
 export function authkeysText(
-  { method, index }: KeygenOptions,
+  { method, index }: KeygenOptions = { method: 'aes256gcm', index: 1 },
   random: (bytes: number) => Buffer = randomBytes,
 ): string {
   return [

@@ -500,6 +500,7 @@ export class NodeComponents {
       readiness: this.readiness.nodes,
       rehearsal: this.#parts.crm && this.readiness.rehearsal,
       unitGuard: this.units?.report(),
+      isWitnessOpen: this.witness.isOpen,
       requests: this.requests.setting.current(),
       lastFailover: recorder.lastFailover(nowUs),
       counters: { ...this.#lifeCycle.control()?.counters(), kernelDropped: network.dropped?.() ?? 0 },

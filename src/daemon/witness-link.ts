@@ -8,6 +8,8 @@ import type { WitnessAnswer, WitnessRequest } from '../core/lease/witness-reques
 import type { Witness } from '../ports/witness.ts';
 
 export class WitnessLink implements Witness {
+  /** The last answer has shown that a client without credentials could take the vote. */
+  isOpen = false;
   readonly #configured: () => WitnessConfiguration | undefined;
   readonly #connect: (configuration: WitnessConfiguration) => Witness;
   #current: { readonly configuration: WitnessConfiguration; readonly client: Witness } | undefined;
@@ -30,14 +32,14 @@ export class WitnessLink implements Witness {
 
   async ask(request: WitnessRequest, timeoutMs: number, agreedId?: string): Promise<WitnessAnswer> {
     this.update();
-    const client = this.#current?.client;
-    return (
-      client?.ask(request, timeoutMs, agreedId) ?? { ok: false, problem: { code: 'witness-no-answer', fields: {} } }
-    );
+    const answer = await this.#current?.client.ask(request, timeoutMs, agreedId);
+    if (answer?.ok) this.isOpen = answer.isOpen === true;
+    return answer ?? { ok: false, problem: { code: 'witness-no-answer', fields: {} } };
   }
 
   close(): void {
     this.#current?.client.close();
     this.#current = undefined;
+    this.isOpen = false;
   }
 }

@@ -9,7 +9,7 @@ export const procedureMessages = {
   },
   'procedure-weak-key': {
     what: 'The key in authkeys is too weak to encrypt the messages to the peer.',
-    advice: 'Change to a sha256 key, as docs/configure/security.md describes.',
+    advice: 'Change to an aes256gcm key, as docs/configure/security.md describes.',
   },
   'procedure-node-unavailable': {
     what: '{node} is {state}.',

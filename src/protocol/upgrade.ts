@@ -5,6 +5,9 @@ export const featureNames = {
   health: 'health failover',
   requests: 'request monitoring',
   rehearsal: 'the automatic rehearsal',
+  encryption: 'encrypted heartbeats',
+  witness: 'authentication at the witness',
+  mail: 'verified TLS for alert mails',
 } as const;
 
 export type Feature = keyof typeof featureNames;

@@ -19,6 +19,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   web: async () => (await import('./web/node-steps.ts')).webSteps,
   boot: async () => (await import('./rolling/boot.ts')).bootSteps,
   upgrade: async () => (await import('./upgrade/renew.ts')).upgradeSteps,
+  keys: async () => (await import('./upgrade/encrypt-links.ts')).keySteps,
   patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
   files: async () => (await import('./files/parcels.ts')).parcelSteps,
   fileHurry: async () => (await import('./files/hurry.ts')).hurrySteps,

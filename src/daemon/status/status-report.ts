@@ -68,6 +68,7 @@ export interface StatusInputs {
   readonly rehearsal?: StatusReport['rehearsal'];
   readonly requests?: StatusReport['requests'];
   readonly unitGuard?: StatusReport['unitGuard'];
+  readonly isWitnessOpen?: boolean;
   readonly counters: Readonly<Record<string, number>>;
   readonly weightAndSiteOf: (node: string) => WeightAndSite;
   /** The state of the respawn programs and the watchdog, and the daemon's own alarms. */
@@ -168,7 +169,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ...(inputs.requests?.length ? { requests: inputs.requests } : {}),
     ...(recipients.length > 0 && { alertRecipients: recipients }),
     healthFailover: { isOn: isHealthFailoverOn(inputs.engine.node.attributes.hidden) },
-    ...upgradeReport(node, inputs),
+    ...upgradeReport(node, { ...inputs, transport: engine.transport }),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Finds what a new pair has and this one lacks, for the note of the status and for `pairbeat upgrade`. */
 import { residentRevision } from '../../core/agent-kit/resident.ts';
 import { jsonParser } from '../../core/base/json.ts';
+import type { Engine } from '../../core/engine.ts';
 import { settingAttribute } from '../../core/health/report.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { hostFiles } from '../../io/agent-host/host-files.ts';
@@ -33,7 +34,7 @@ const hasOutdatedManager = ({ groups }: NodeState, attributes: ReadonlyMap<strin
 
 export function upgradeReport(
   node: NodeState,
-  { unitGuard, rehearsal }: Pick<StatusInputs, 'unitGuard' | 'rehearsal'>,
+  { unitGuard, rehearsal, isWitnessOpen, configuration, transport }: Partial<StatusInputs & Pick<Engine, 'transport'>>,
 ): Pick<StatusReport, 'upgrade'> {
   const { attributes, options, peer } = node;
   if (!attributes.hidden.has(buildAttribute)) return {};
@@ -52,6 +53,14 @@ export function upgradeReport(
     health: !isChosen(settingAttribute),
     requests: !isChosen('#host-requests') && units.some((unit) => unit.endsWith('.service')),
     rehearsal: rehearsal?.isChosen === false && units.length > 0,
+    encryption:
+      transport?.authentication.keys.some(
+        ({ index, method }) =>
+          /^sha(256|512)$/.test(method) &&
+          [transport.authentication.sendIndex, transport.peer?.signsWith].includes(index),
+      ) === true,
+    witness: isWitnessOpen === true,
+    mail: configuration?.alerting.isUnverifiedByDefault === true,
   };
   const lacks = (Object.keys(isLacking) as Feature[]).filter((feature) => isLacking[feature]);
   const outdated = nodes.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])).sort();
@@ -61,7 +70,8 @@ export function upgradeReport(
   ];
   // The guard changes nothing without a unit, and the command needs Pairbeat on both nodes.
   const matters = outdated.length > 0 || lacks.some((feature) => feature !== 'guard' || unitGuard?.units.length !== 0);
-  const note = `Run "pairbeat upgrade" to ${actions.join(', and to ')}.`;
+  const open = isWitnessOpen ? `Others can vote at the witness ${configuration?.witness?.addresses.join(', ')}. ` : '';
+  const note = `${open}Run "pairbeat upgrade" to ${actions.join(', and to ')}.`;
   const builds = Object.fromEntries(nodes.map(({ name, build }) => [name, build]));
   return { upgrade: { builds, outdated, lacks, ...(matters && peer.product !== 'heartbeat' && { note }) } };
 }

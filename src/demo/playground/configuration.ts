@@ -16,7 +16,7 @@ const haDir = '/etc/ha.d';
 export const siteFile = siteFileIn(haDir);
 const clientAddress = '192.168.1.200';
 
-export const newAuthkeys = (): string => `auth 1\n1 sha256 ${randomBytes(32).toString('hex')}\n`;
+export const newAuthkeys = (): string => `auth 1\n1 aes256gcm ${randomBytes(32).toString('hex')}\n`;
 
 export function configure(hosts: readonly Host[], mode: DemoMode, timers: SeedOptions): void {
   const authkeys = newAuthkeys();

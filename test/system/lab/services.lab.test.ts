@@ -189,7 +189,7 @@ export const serviceTests: readonly LabTest[] = [
       await eventually(
         'there is a new key to take over',
         () => readFileSync(keys, 'utf8'),
-        (text) => text.includes('sha256'),
+        (text) => text.includes('aes256gcm'),
       );
       node2.writeFile('authkeys', readFileSync(keys, 'utf8'), 0o600);
       const [here, there] = [await pair.run(node2, 'pairbeat', 'rotate-key'), await rotated];

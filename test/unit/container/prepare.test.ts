@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { replaceAuthkeys } from '../../../src/cli/pairbeat/keys/authkeys-file.ts';
+import { replaceAuthkeys } from '../../../src/admin/keys/authkeys-file.ts';
 import { prepare } from '../../../src/container/prepare.ts';
 import type { Environment } from '../../../src/container/variables.ts';
 import type { NetworkView } from '../../../src/core/network/view.ts';

@@ -14,7 +14,7 @@ export interface Pair {
 }
 
 export const otherSide = [1, 0] as const;
-export const newKey = (): string => authkeysText({ method: 'sha256', index: 1 });
+export const newKey = (): string => authkeysText();
 
 export async function onBoth<Value>(
   { hosts, names }: Pair,

@@ -46,8 +46,8 @@ export async function convertFromPacemaker(input: PacemakerInput): Promise<Conve
   const network = { ...(await networkOf(corosync.value, isNode)), devices: input.devices };
   const imported = importPacemaker({ corosync: corosync.value, cib: cibToTree(cib.value), sbd: sbd.value, network });
   if (!imported.ok) return imported;
-  const { nodes, haCf, pairbeatConf, isEncrypted, remarks, usesSbdDisk, witness } = imported.value;
-  const authkeys = authkeysText({ method: isEncrypted ? 'aes256gcm' : 'sha256', index: 1 });
+  const { nodes, haCf, pairbeatConf, remarks, usesSbdDisk, witness } = imported.value;
+  const authkeys = authkeysText();
   const files = { 'ha.cf': haCf, authkeys, 'pairbeat.conf': pairbeatConf, 'cib.xml': imported.value.cib };
   return success({ nodes, files, remarks, usesSbdDisk, witness });
 }

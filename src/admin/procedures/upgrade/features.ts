@@ -5,13 +5,18 @@ import type { Feature } from '../../../protocol/upgrade.ts';
 import { setHealthFailover } from '../../health-failover.ts';
 import { chooseRequests, nodeAsker, storeRequests } from '../../requests.ts';
 import { setUnitGuard } from '../../unit-guard.ts';
+import { addAlertTask } from '../alerts/tasks.ts';
 import { readSetting, replaceSetting } from '../rehearsal/setting.ts';
-import type { TaskContext } from '../runner/task.ts';
+import { runTask, type TaskParts } from '../runner/run-task.ts';
+import { localNode } from '../witness/local-node.ts';
+import { checkServer, secureQnetd } from '../witness/secure-server.ts';
+import { credentialsIn } from '../witness/witness-files.ts';
+import { encryptLinks } from './encrypt-links.ts';
 
 interface FeatureStep {
   readonly effect: string;
   /** `requests` are those that passed when the plan was made. */
-  turnOn(context: TaskContext, requests: readonly UnitRequest[]): Promise<Result<unknown>>;
+  turnOn(context: TaskParts, requests: readonly UnitRequest[]): Promise<Result<unknown>>;
 }
 
 export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
@@ -43,5 +48,28 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
       const former = await readSetting(pair);
       return former.ok ? replaceSetting(pair, former.value, { isOn: true }) : former;
     },
+  },
+  encryption: {
+    effect:
+      'a listener learns nothing from the links. authkeys changes on both nodes, so update any copy that you deploy from.',
+    turnOn: encryptLinks,
+  },
+  witness: {
+    effect:
+      'only the pair can vote. qnetd is restarted over ssh with "-s req -c on", unless that would lock out a connected client. For etcd, the step prints the commands.',
+    async turnOn(context) {
+      const survey = await localNode(context.pair.directories.runDir).survey({});
+      if (!survey.ok || survey.value.witness === undefined) return survey;
+      const { witness, files } = survey.value;
+      const ca = witness.kind === 'etcd' && credentialsIn(files)['ca.pem'];
+      const isOpen = await checkServer(witness, { given: ca ? { 'ca.pem': Buffer.from(ca) } : {} });
+      return isOpen.ok && isOpen.value ? secureQnetd(witness) : isOpen;
+    },
+  },
+  mail: {
+    effect:
+      'each node sends a test mail, and keeps the former setting if that fails. To decline: pairbeat add alert ADDRESS --smtp HOST --smtp-tls opportunistic',
+    turnOn: (parts) =>
+      runTask(addAlertTask, { targets: [], tests: false }, { ...parts, showPlan() {}, confirm: async () => true }),
   },
 };

@@ -122,7 +122,7 @@ async function initCluster(call: Call): Promise<number> {
   const keys = join(haDir, 'authkeys');
   const files = new Map([[path, text]]);
   // An existing key is kept, even with --force.
-  if (!existsSync(keys)) files.set(keys, authkeysText({ method: 'sha256', index: 1 }));
+  if (!existsSync(keys)) files.set(keys, authkeysText());
   const written = replaceWithBackups(call, files);
   if (!written.ok) return call.refuse(written.problem);
   await warnOfFirewall(call, text, peer);

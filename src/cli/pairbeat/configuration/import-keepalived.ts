@@ -134,7 +134,7 @@ function filesOf(
     file('ha.cf', haCf[local]),
     file('haresources', haresources),
     file('pairbeat.conf', pairbeatConf, isPrivate ? 0o600 : 0o644),
-    file('authkeys', authkeysText({ method: 'sha256', index: 1 }), 0o600),
+    file('authkeys', authkeysText(), 0o600),
     ...(haCf[0] === haCf[1] ? [] : [file(`ha.cf.${nodes[1 - local]}`, haCf[1 - local]!)]),
   ];
 }

@@ -14,7 +14,9 @@ export function addKeygen(program: Command, session: Session): void {
     .command('keygen')
     .description('generate an authkeys file with a random key')
     .addOption(
-      new Option('--method <method>', 'how packets are signed or encrypted').choices(keygenMethods).default('sha256'),
+      new Option('--method <method>', 'how packets are signed or encrypted')
+        .choices(keygenMethods)
+        .default('aes256gcm'),
     )
     .option('--index <n>', 'number of the key', wholeNumber(1, 15), 1)
     .option('--write', 'write <ha-dir>/authkeys (mode 0600) instead of printing; never overwrites');

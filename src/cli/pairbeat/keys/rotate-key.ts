@@ -34,7 +34,7 @@ export function addRotateKey(program: Command, session: Session): void {
     .addOption(
       new Option(
         '--method <method>',
-        'method of the new key (default: sha256, or the current one if it is stronger)',
+        'method of the new key (default: aes256gcm, or the current one if it encrypts)',
       ).choices([...keygenMethods, 'sha1']),
     )
     .option('--step [step]', 'perform only the next step; optionally require it to be add, sign or remove', stepName)

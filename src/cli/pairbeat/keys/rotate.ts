@@ -11,20 +11,18 @@
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
+import {
+  type AuthkeysOnDisk,
+  applyAuthkeys,
+  backupOf,
+  readAuthkeys,
+  writePrivate,
+} from '../../../admin/keys/authkeys-file.ts';
+import { type KeyRotation, rotationIn, signingWith, withKey, withoutKey } from '../../../admin/keys/authkeys-text.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Directories } from '../../../protocol/directories.ts';
-import { type AuthkeysOnDisk, backupOf, readAuthkeys, replaceAuthkeys, writePrivate } from './authkeys-file.ts';
-import { rotationIn, signingWith, withKey, withoutKey } from './authkeys-text.ts';
-import {
-  factsFrom,
-  isDue,
-  type KeyRotation,
-  type Plan,
-  planRotation,
-  type RotationFacts,
-  type RotationStep,
-} from './rotation.ts';
+import { factsFrom, isDue, type Plan, planRotation, type RotationFacts, type RotationStep } from './rotation.ts';
 import { doneText, type Instruction, instructionFor, plannedText, stepText } from './rotation-text.ts';
 
 export interface RotateOptions {
@@ -94,7 +92,11 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
       const method = options.method ?? defaultMethod(facts);
       const supported = plan.step === 'add' ? checkMethod(method, facts, rotation.next) : success(undefined);
       if (!supported.ok) return supported;
-      const taken = await performStep(options.directories, plan.step, rotation, method, file);
+      const taken = await applyAuthkeys(
+        options.directories.runDir,
+        file,
+        changedText(plan.step, rotation, method, file.text),
+      );
       if (!taken.ok) return taken;
       steps.push(plan.step);
       options.print(stepText(plan.step, rotation, method, backupOf(file.path)));
@@ -158,23 +160,6 @@ function namedBy(next: number, written: Partial<KeyRotation>): Partial<KeyRotati
   return written.next === next ? written : { next };
 }
 
-/** Performs one step. If the file cannot be written or the daemon refuses it, the old file remains. */
-async function performStep(
-  { runDir }: Directories,
-  step: RotationStep,
-  rotation: KeyRotation,
-  method: string,
-  file: AuthkeysOnDisk,
-): Promise<Result<void>> {
-  // This also saves the previous text as authkeys.backup.
-  const replaced = replaceAuthkeys(file, changedText(step, rotation, method, file.text));
-  if (!replaced.ok) return replaced;
-  const read = await ask(runDir, 'reloadKeys', {});
-  if (read.ok) return success(undefined);
-  const restored = writePrivate(file.path, file.text);
-  return restored.ok ? read : restored;
-}
-
 function changedText(step: RotationStep, rotation: KeyRotation, method: string, text: string): string {
   if (step === 'add')
     return withKey(text, rotation, method, randomBytes(method === 'sha512' ? 64 : 32).toString('hex'));
@@ -182,13 +167,13 @@ function changedText(step: RotationStep, rotation: KeyRotation, method: string, 
 }
 
 /**
- * Keeps the method of the current key, unless it is weak. For a Heartbeat 3 peer it is sha1, the best that the peer
+ * Keeps the method of the current key, if it encrypts. For a Heartbeat 3 peer it is sha1, the best that the peer
  * supports.
  */
 function defaultMethod({ peer, self }: RotationFacts): string {
   if (peer.product === 'heartbeat') return 'sha1';
   const present = self.keys.accepts?.find(({ index }) => index === self.keys.signsWith)?.method;
-  return present === undefined || ['crc', 'md5', 'sha1'].includes(present) ? 'sha256' : present;
+  return present === 'chacha20poly1305' ? present : 'aes256gcm';
 }
 
 /** Describes the next step for the report. If it is the peer's, there is also an instruction for the operator. */

@@ -5,8 +5,10 @@
  * `next` is the number of the new key, and `old` that of the key that it replaces. `awaited` is the step that the peer
  * must perform: accept the new key, sign with it, or remove the old one.
  */
+
+import type { KeyRotation } from '../../../admin/keys/authkeys-text.ts';
 import type { NodeReport } from '../../../protocol/status.ts';
-import type { Awaited, KeyRotation, RotationStep } from './rotation.ts';
+import type { Awaited, RotationStep } from './rotation.ts';
 
 export interface Instruction {
   readonly text: string;

@@ -4,6 +4,7 @@
  * (`remove`). Each node always accepts the key that its peer signs with, so the rotation can be interrupted and resumed
  * at any point.
  */
+import type { KeyRotation } from '../../../admin/keys/authkeys-text.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { KeysOfNode, NodeReport, StatusReport } from '../../../protocol/status.ts';
 
@@ -11,12 +12,6 @@ export type RotationStep = 'add' | 'sign' | 'remove';
 
 /** The step that the peer must perform before this node can continue. */
 export type Awaited = 'peer-accepts' | 'peer-signs' | 'peer-removes';
-
-/** The numbers in authkeys of the new key (`next`) and of the key that it replaces (`old`). */
-export interface KeyRotation {
-  readonly next: number;
-  readonly old: number;
-}
 
 /** What this node does next. In each case, `exchange` names the two keys. */
 export type Plan =

@@ -34,7 +34,6 @@ export interface ImportedPair {
   readonly haCf: string;
   readonly pairbeatConf: string;
   readonly cib: string;
-  readonly isEncrypted: boolean;
   readonly witness: QnetdWitness | undefined;
   readonly usesSbdDisk: boolean;
   readonly remarks: readonly Problem[];
@@ -69,7 +68,6 @@ export function importPacemaker(cluster: PacemakerCluster): Result<ImportedPair,
     .filter(({ key, value }) => !handledSettings.test(key) && !(key.endsWith('quorum_votes') && value === '1'))
     .map(({ key, line }) => ({ code: 'pacemaker-setting-ignored', fields: { setting: key, line } }));
   const logsToFile = isOn(valueAt(corosync, 'logging.to_logfile'));
-  const cipher = valueAt(corosync, 'totem.crypto_cipher');
   const names = nodes.value.join(' ').toLowerCase();
   const haCf = [header, `node ${names}`, 'crm on', ...timing.value.lines, ...links.value.lines];
   if (logsToFile) haCf.push('logfile /var/log/ha-log');
@@ -78,7 +76,6 @@ export function importPacemaker(cluster: PacemakerCluster): Result<ImportedPair,
     haCf: `${haCf.join('\n')}\n`,
     pairbeatConf: `${[header, ...quorum.value.lines].join('\n')}\n`,
     cib: writeXml(cib.root),
-    isEncrypted: cipher === undefined ? isOn(valueAt(corosync, 'totem.secauth')) : cipher.toLowerCase() !== 'none',
     witness: quorum.value.witness,
     usesSbdDisk: quorum.value.usesSbdDisk,
     remarks: [

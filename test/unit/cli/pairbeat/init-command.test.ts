@@ -87,7 +87,7 @@ it('prints one JSON document for each outcome, without the key', async () => {
   const answer = await init(setUp);
   expect(answer).toMatchObject({ outcome: 'set-up', changed: true, files: { 'ha.cf': beta.read('ha.d/ha.cf') } });
   expect(recordAsNew).toHaveBeenCalledWith(expect.any(String), ['nginx']);
-  expect(JSON.stringify(answer)).not.toContain(/^1 sha256 (\S+)/m.exec(beta.read('ha.d/authkeys'))![1]);
+  expect(JSON.stringify(answer)).not.toContain(/^1 aes256gcm (\S+)/m.exec(beta.read('ha.d/authkeys'))![1]);
   expect(await init(setUp)).toMatchObject({ outcome: 'already-set-up', changed: false });
 });
 

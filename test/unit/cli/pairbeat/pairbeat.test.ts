@@ -428,7 +428,7 @@ describe('pairbeat keygen', () => {
     const keys = new Set<string>();
     for (let round = 0; round < 20; round += 1) keys.add((await pairbeat('keygen')).out);
     expect(keys.size).toBe(20);
-    expect([...keys][0]).toMatch(/\nauth 1\n1 sha256 [0-9a-f]{64}\n$/);
+    expect([...keys][0]).toMatch(/\nauth 1\n1 aes256gcm [0-9a-f]{64}\n$/);
   });
 
   it('writes the file with mode 0600, whatever the umask, and never over an existing one', async () => {

@@ -4,6 +4,7 @@ import type { NodeState } from '../../../../src/core/node/state.ts';
 import { upgradeReport } from '../../../../src/daemon/status/upgrade-report.ts';
 import { messageAttribute } from '../../../../src/protocol/postgresql.ts';
 import { healthy } from '../../cli/fixtures.ts';
+import { parse } from '../../core/config/parsing.ts';
 
 const chosenOff = { '#host-failover': '1 off stored', '#host-requests': '{"serial":1,"requests":[]}' };
 const inputsWith = (isChosen: boolean, units = ['nginx.service']) => ({
@@ -51,4 +52,31 @@ it('has no note while the peer runs Heartbeat', () => {
 
 it('counts an instance manager of release 1.1.0 that has outlived its agent host', () => {
   expect(report({ [messageAttribute('db')]: '{}' }, {}, inputsWith(true)).outdated).toEqual(['node1']);
+});
+
+it('names an open witness', () => {
+  const configuration = { alerting: {}, witness: { addresses: ['nas:5403'] } };
+  expect(report(chosenOff, {}, { isWitnessOpen: true, configuration }).note).toBe(
+    'Others can vote at the witness nas:5403. Run "pairbeat upgrade" to turn on authentication at the witness.',
+  );
+});
+
+it.each([
+  [1, 1, ['encryption']],
+  [2, 1, ['encryption']],
+  [2, 2, []],
+])('lacks encryption while a node only signs (keys %i and %i)', (sendIndex, signsWith, lacks) => {
+  const keys = ['sha256', 'aes256gcm'].map((method, at) => ({ index: at + 1, method }));
+  const transport = { authentication: { sendIndex, keys }, peer: { signsWith } };
+  expect(report(chosenOff, {}, { transport }).lacks).toEqual(lacks);
+});
+
+it.each([
+  ['alert_smtp relay', ['mail']],
+  ['alert_smtp 127.0.0.1:2525', []],
+  ['alert_smtp relay\nalert_smtp_tls verify', []],
+  ['alert_smtp relay\nalert_smtp_tls opportunistic', []],
+])('lacks verified mail with %j: %j', (lines, lacks) => {
+  const { configuration } = parse({ pairbeatConf: `alert_mail ops@example.com\n${lines}\n` });
+  expect(report(chosenOff, {}, { configuration }).lacks).toEqual(lacks);
 });

@@ -48,7 +48,7 @@ export const authkeysTexts = {
     severity: 'error',
     heartbeat: 'refuses',
     problem: () => 'there is no `auth` line to select the key that signs outgoing packets',
-    advice: () => `The file needs \`auth 1\`, and below it \`1 sha256 KEY\`. ${keygenAdvice}`,
+    advice: () => `The file needs \`auth 1\`, and below it \`1 aes256gcm KEY\`. ${keygenAdvice}`,
   },
   'authkeys-key-missing': {
     severity: 'error',
@@ -57,7 +57,7 @@ export const authkeysTexts = {
     advice: ({ above }) =>
       above
         ? 'The key is defined above the auth line, but must come below it. Swap the two lines.'
-        : 'Add `KEY-NUMBER sha256 KEY`, or select another key in the auth line.',
+        : 'Add `KEY-NUMBER aes256gcm KEY`, or select another key in the auth line.',
   },
   'authkeys-auth-late': {
     severity: 'warning',
@@ -113,7 +113,7 @@ export const authkeysTexts = {
     heartbeat: 'refuses',
     problem: () => 'crc is a checksum and takes no key',
     advice: () =>
-      'To protect against forged packets, change crc to sha256 (or sha1 with a Heartbeat peer) on both nodes.',
+      'To protect against forged packets, change crc to aes256gcm (or sha1 with a Heartbeat peer) on both nodes.',
   },
   'authkeys-secret-missing': {
     severity: 'error',

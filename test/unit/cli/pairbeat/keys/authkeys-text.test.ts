@@ -1,6 +1,6 @@
 /** The edits of authkeys change only the intended lines, and the file remains valid for Heartbeat. */
 import { describe, expect, it } from 'vitest';
-import { rotationIn, signingWith, withKey, withoutKey } from '../../../../../src/cli/pairbeat/keys/authkeys-text.ts';
+import { rotationIn, signingWith, withKey, withoutKey } from '../../../../../src/admin/keys/authkeys-text.ts';
 import { createReporter } from '../../../../../src/core/config/findings.ts';
 import { parseAuthkeys } from '../../../../../src/core/config/parse/authkeys.ts';
 

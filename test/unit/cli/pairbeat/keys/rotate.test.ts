@@ -5,6 +5,7 @@
 import { existsSync, lstatSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { encryptLinks, keySteps } from '../../../../../src/admin/procedures/upgrade/encrypt-links.ts';
 import { runPairbeat } from '../../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../../src/cli/pairbeat/session.ts';
 import { failure, type Result, success } from '../../../../../src/core/base/result.ts';
@@ -115,12 +116,12 @@ describe('rotate-key', () => {
     expect(begun.code).toBe(111);
     expect(begun.out).toContain(`scp -p ${fileOf(node1)} root@node2:/etc/ha.d/authkeys\n`);
     expect(begun.out).toContain('     ssh root@node2 pairbeat rotate-key\n');
-    expect(numbersOf(node1)).toBe('1: 1 sha1, 2 sha256');
+    expect(numbersOf(node1)).toBe('1: 1 sha1, 2 aes256gcm');
     copy(nodes);
     const [one, two] = await Promise.all([rotateOn(node1, '--wait', '20'), rotateOn(node2, '--wait', '20')]);
     expect([one.code, two.code]).toEqual([0, 0]);
     for (const node of nodes) {
-      expect(numbersOf(node)).toBe('2: 2 sha256');
+      expect(numbersOf(node)).toBe('2: 2 aes256gcm');
       expect(modeOf(fileOf(node))).toBe('600');
       expect(modeOf(`${fileOf(node)}.backup`)).toBe('600');
     }
@@ -148,10 +149,10 @@ describe('rotate-key', () => {
     copy(nodes);
     const { code, out } = await rotateOn(node2, '--step');
     // node1 does not accept the key as long as its daemon has not read it.
-    expect([code, numbersOf(node2)]).toEqual([111, '1: 1 sha1, 2 sha256']);
+    expect([code, numbersOf(node2)]).toEqual([111, '1: 1 sha1, 2 aes256gcm']);
     expect(out).toContain('authkeys has changed; the daemon has reloaded it.');
     expect((await rotateOn(node1, '--step')).code).toBe(0);
-    expect(numbersOf(node1)).toBe('2: 1 sha1, 2 sha256');
+    expect(numbersOf(node1)).toBe('2: 1 sha1, 2 aes256gcm');
   });
 
   it('puts the old file back when the daemon refuses the new one', async () => {
@@ -208,5 +209,39 @@ describe('rotate-key', () => {
     rmSync(fileOf(node1));
     symlinkSync('elsewhere', fileOf(node1));
     expect((await rotateOn(node1)).code).toBe(66);
+  });
+});
+
+describe('the encryption of "pairbeat upgrade"', () => {
+  const secret = 'the-first-key-of-this-pair';
+  function upgradeFrom(...texts: readonly [string, string]): Promise<Result<unknown>> {
+    for (const [at, node] of nodes.entries()) {
+      writeFileSync(fileOf(node), texts[at]!);
+      node.active = parse(texts[at]!);
+    }
+    const on = (name: string) => {
+      const { haDir, daemon } = nodes.find((node) => node.name === name)!;
+      return keySteps.on({ node: name, haDir, runDir: daemon.runDir } as never);
+    };
+    const pair = { nodes: ['node1', 'node2'], on, pause: async () => {} };
+    return encryptLinks({ pair, interrupted: new AbortController().signal } as never);
+  }
+  const signed = `auth 1\n1 sha256 ${secret}\n`;
+  const both = `1 sha256 ${secret}\n2 aes256gcm ${secret}\n`;
+
+  it.each([
+    ['a key that only signs', signed, signed, 2],
+    ['a run that ended after one node had added the key', signed, `auth 1\n${both}`, 3],
+    ['a run that ended after one node had switched', `auth 2\n${both}`, `auth 1\n${both}`, 3],
+  ])('leaves one encrypting key with the same secret, after %s', async (_, own, peers, index) => {
+    expect(await upgradeFrom(own, peers)).toMatchObject({ ok: true });
+    for (const { active } of nodes)
+      expect(active).toMatchObject({ sendIndex: index, keys: [{ index, method: 'aes256gcm', secret }] });
+  });
+
+  it('changes nothing during a rotation to another secret', async () => {
+    const rotating = `# rotate-key: key 2 replaces key 1\n${signed}2 sha256 another-key-of-this-pair\n`;
+    expect(await upgradeFrom(signed, rotating)).toMatchObject({ problem: { code: 'upgrade-key-rotating' } });
+    expect(nodes.map(textOf)).toEqual([signed, rotating]);
   });
 });

@@ -1,12 +1,7 @@
 /** The order of the steps of a key rotation, for every state of the two nodes. */
 import { describe, expect, it } from 'vitest';
-import {
-  factsFrom,
-  isDue,
-  type KeyRotation,
-  type Plan,
-  planRotation,
-} from '../../../../../src/cli/pairbeat/keys/rotation.ts';
+import type { KeyRotation } from '../../../../../src/admin/keys/authkeys-text.ts';
+import { factsFrom, isDue, type Plan, planRotation } from '../../../../../src/cli/pairbeat/keys/rotation.ts';
 import type { KeysOfNode, NodeReport, StatusReport } from '../../../../../src/protocol/status.ts';
 import { healthy } from '../../fixtures.ts';
 

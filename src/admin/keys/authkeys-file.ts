@@ -5,12 +5,13 @@
 
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceFile } from '../../../admin/replace-file.ts';
-import { readBounded } from '../../../client/bounded-input.ts';
-import { failure, type Result, success } from '../../../core/base/result.ts';
-import { maxAuthkeysBytes } from '../../../core/config/parse/authkeys.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
-import { generatedMark } from '../../../messages/in-container.ts';
+import { readBounded } from '../../client/bounded-input.ts';
+import { ask } from '../../client/connection.ts';
+import { failure, type Result, success } from '../../core/base/result.ts';
+import { maxAuthkeysBytes } from '../../core/config/parse/authkeys.ts';
+import { readText } from '../../core/config/syntax/decode-text.ts';
+import { generatedMark } from '../../messages/in-container.ts';
+import { replaceFile } from '../replace-file.ts';
 
 export interface AuthkeysOnDisk {
   readonly path: string;
@@ -44,6 +45,16 @@ export function replaceAuthkeys({ path, text: before }: AuthkeysOnDisk, text: st
   }
   const backup = writePrivate(backupOf(path), before);
   return backup.ok ? writePrivate(path, text) : backup;
+}
+
+/** Replaces the file, and has the daemon reload it. If the daemon refuses it, the old file remains. */
+export async function applyAuthkeys(runDir: string, file: AuthkeysOnDisk, text: string): Promise<Result<void>> {
+  const replaced = replaceAuthkeys(file, text);
+  if (!replaced.ok) return replaced;
+  const read = await ask(runDir, 'reloadKeys', {});
+  if (read.ok) return success(undefined);
+  const restored = writePrivate(file.path, file.text);
+  return restored.ok ? read : restored;
 }
 
 export const writePrivate = (path: string, text: string): Result<void> => replaceFile(path, text, 0o600);

@@ -2,10 +2,13 @@
  * The three text edits of authkeys during a key rotation: add a key, change the `auth` line that selects the signing
  * key, and remove a key. Other lines and comments are kept. A comment at the top records which key replaces which, so
  * that either node can continue the rotation.
- *
- * In a `KeyRotation`, `next` is the number of the new key, and `old` that of the key that it replaces.
  */
-import type { KeyRotation } from './rotation.ts';
+
+/** The numbers in authkeys of the new key (`next`) and of the key that it replaces (`old`). */
+export interface KeyRotation {
+  readonly next: number;
+  readonly old: number;
+}
 
 const rotationLine = /^#\s*rotate-key: key (\d{1,2}) replaces key (\d{1,2})\b/;
 
