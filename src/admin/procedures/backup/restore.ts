@@ -294,6 +294,7 @@ async function report(plan: RestorePlan, context: TaskContext, onBoth: OnBoth): 
   const lines = [
     'The pair is restored. "pairbeat status" shows its state, and "pairbeat drill" tests it.',
     ...(status.ok && status.value.fencing?.devices.length ? [deviceLine] : []),
+    ...(status.ok && status.value.upgrade?.note ? [status.value.upgrade.note] : []),
     ...notes,
     ...(notes.length > 0 ? ['Stop a service before you restore its data.'] : []),
     ...advice,

@@ -194,6 +194,7 @@ async function report(plan: ReplacePlan, { pair }: TaskContext): Promise<Summary
     `${node} is replaced. The pair's state is ${protection.state}.`,
     ...(protection.state === 'PROTECTED' || texts.length > 0 ? texts : [`${protection.reason} ${protection.advice}`]),
     ...partsOf('replace').flatMap((part) => part.report?.(plan) ?? []),
+    ...(status.value.upgrade?.note ? [status.value.upgrade.note] : []),
     `Erase the disk of the old host, which has the pair's keys. To test ${node}, run "pairbeat drill".`,
   ];
   const isComplete = hasDevices || witness ? protection.state === 'PROTECTED' : protection.state !== 'CANNOT FAIL OVER';

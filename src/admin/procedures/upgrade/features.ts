@@ -19,6 +19,9 @@ interface FeatureStep {
   turnOn(context: TaskParts, requests: readonly UnitRequest[]): Promise<Result<unknown>>;
 }
 
+/** The user has confirmed the upgrade, whose own note to the alerts must outlast a task within it. */
+const confirmed = { showPlan() {}, confirm: async () => true, work: undefined };
+
 export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
   guard: {
     effect: 'systemd starts a managed unit only where the cluster runs it. To decline: pairbeat guard-units --off',
@@ -69,7 +72,6 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
   mail: {
     effect:
       'each node sends a test mail, and keeps the former setting if that fails. To decline: pairbeat add alert ADDRESS --smtp HOST --smtp-tls opportunistic',
-    turnOn: (parts) =>
-      runTask(addAlertTask, { targets: [], tests: false }, { ...parts, showPlan() {}, confirm: async () => true }),
+    turnOn: (parts) => runTask(addAlertTask, { targets: [], tests: false }, { ...parts, ...confirmed }),
   },
 };
