@@ -16,7 +16,7 @@ export function call(prototype: string, ...args: readonly unknown[]): number {
   if (result >= 0) return result;
   const code = getSystemErrorName(-koffi.errno());
   const texts = args.filter((value) => typeof value === 'string' && value.startsWith('/')).slice(0, 2);
-  throw new Error(`${/(\w+)\(/.exec(prototype)?.[1]}(${texts.join(', ')}) fails with ${code}`);
+  throw Object.assign(new Error(`${/(\w+)\(/.exec(prototype)?.[1]}(${texts.join(', ')}) fails with ${code}`), { code });
 }
 
 export const mount = (source: string, target: string, type: string, flags: number, options: string = ''): void =>

@@ -12,8 +12,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { mount, mountFlags } from './calls.ts';
-import { attempt } from './root.ts';
+import { readStart } from '../../io/files/file-start.ts';
+import { bindReadOnly, mount, mountFlags } from './calls.ts';
+import { ifPresent } from './root.ts';
 
 const entriesMax = 20_000;
 const rotated = /[.-]\d+(\.\w+)?$|\.(gz|xz|zst|bz2|old)$/;
@@ -23,9 +24,18 @@ export const bootTarget: string = 'pairbeat-sandbox.target';
 const bootTargets =
   /^(sysinit|basic|sockets|timers|paths|swap|getty|cryptsetup|multi-user|(local|remote)-fs(-pre)?|network(-online|-pre)?|time-(set|sync)|nss-(user-)?lookup)\.target\.(wants|requires|upholds)$/;
 const masked = ['heartbeat.service', 'pairbeat-free-units.service', 'pairbeat-resume.service', 'tmp.mount'];
-const unitFolders = ['/etc', '/usr/lib', '/lib', '/run'].map((base) => `${base}/systemd/system`);
+const control = '/run/systemd/system.control';
+const withoutSysAdmin = '/usr/bin/setpriv --bounding-set=-sys_admin --inh-caps=-sys_admin --';
+const unitFolders = ['/etc', '/usr/local/lib', '/usr/lib', '/lib', '/run'].map((base) => `${base}/systemd/system`);
 
-const remove = (path: string): void => attempt(() => rmSync(path, { recursive: true, force: true }));
+/** For steps that are no barrier. */
+export function attempt(step: () => void): void {
+  try {
+    step();
+  } catch {}
+}
+
+const remove = (path: string): void => ifPresent(() => rmSync(path, { recursive: true, force: true }));
 
 function entriesIn(folder: string): Dirent[] {
   try {
@@ -48,7 +58,7 @@ function walk(top: string, visit: (path: string, entry: Dirent) => void): void {
 }
 
 const cover = (folder: string): void =>
-  attempt(() => mount('tmpfs', folder, 'tmpfs', mountFlags.noDevices, 'size=16m,mode=755'));
+  ifPresent(() => mount('tmpfs', folder, 'tmpfs', mountFlags.noDevices, 'size=16m,mode=755'));
 
 export function emptyLogs(others: readonly string[]): void {
   // With `O_TRUNC`, the overlay copies the owner and the mode, but no data.
@@ -68,7 +78,8 @@ export function prepareBoot(runDir: string): void {
   for (const { name } of entriesIn('/run/systemd'))
     if (!/^(system|resolve|generator(\.\w+)?)$/.test(name)) remove(`/run/systemd/${name}`);
   walk('/run', (path, entry) => {
-    if ((entry.isSocket() && !path.startsWith('/run/systemd/')) || /(\.pid|\.lock|\/pid)$/.test(path)) remove(path);
+    if ((entry.isSocket() && !path.startsWith('/run/systemd/')) || /(\.pid|\.lock|\/pid)$/.test(path))
+      attempt(() => remove(path));
   });
   // The units that the host has generated stay, such as those of init scripts.
   const generated = ['', '.early', '.late'].map((suffix) => `/run/systemd/generator${suffix}`);
@@ -79,15 +90,40 @@ export function prepareBoot(runDir: string): void {
       if (/\.(mount|automount|swap)(\.|$)/.test(name)) remove(join(folder, name));
   for (const folder of [...unitFolders, ...generated])
     for (const { name } of entriesIn(folder)) if (bootTargets.test(name)) remove(join(folder, name));
-  const control = '/run/systemd/system.control';
   mkdirSync(control, { recursive: true });
   for (const unit of masked) symlinkSync('/dev/null', join(control, unit));
   const wanted = 'basic.target systemd-journald.service systemd-journald-dev-log.socket dbus.socket dbus.service';
   write(join(control, bootTarget), `[Unit]\nWants=${wanted}\nAfter=${wanted}\n`);
   write('/run/systemd/journald.conf.d/zz-pairbeat.conf', '[Journal]\nStorage=volatile\nReadKMsg=no\nAudit=no\n');
+  withholdSysAdmin([...unitFolders, ...generated]);
+}
+
+/** systemd keeps the capability, and so can still set up `PrivateTmp=` and the like before it starts a program. */
+function withholdSysAdmin(folders: readonly string[]): void {
+  // With the other settings, systemd would mount a new /proc, in which the kernel's settings are writable.
+  const settings = 'CapabilityBoundingSet=~CAP_SYS_ADMIN\nProtectProc=default\nProcSubset=all\nPrivatePIDs=no\n';
+  for (const type of ['Service', 'Socket', 'Mount'])
+    write(`${control}/${type.toLowerCase()}.d/zzz-pairbeat.conf`, `[${type}]\n${settings}`);
+  // systemd applies no limit to a command with the prefix "+", or under `PermissionsStartOnly=`.
+  const limit = (path: string): void => {
+    const text = readStart(path, 65_536);
+    const isExempt = (name: string, prefix: string): boolean =>
+      prefix.includes('+') || (/^PermissionsStartOnly *= *(1|y|t|on)/m.test(text) && !/ExecStart\b/.test(name));
+    const limited = text.replace(
+      /^([ \t]*Exec[CRS](?!earch)\w+[ \t]*=[ \t]*)([-:+!@]*)([^-:+!@\s]\S*)( +\S+)?/gm,
+      (all, name, prefix, program, next = '') =>
+        isExempt(name, prefix)
+          ? `${name}${prefix.replace('@', '')}${withoutSysAdmin} ${program}${prefix.includes('@') ? '' : next}`
+          : all,
+    );
+    if (limited === text || text.includes(withoutSysAdmin)) return;
+    write(`/run/systemd/limited${path}`, limited);
+    bindReadOnly(`/run/systemd/limited${path}`, path);
+  };
+  for (const folder of folders) walk(folder, limit);
 }
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, text);
+  writeFileSync(path, text, 'latin1');
 }

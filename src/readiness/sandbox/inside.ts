@@ -6,10 +6,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type ProgramEnd, runAs, runProgram } from '../program.ts';
 import { filterCalls } from './call-filter.ts';
 import { call, replaceProgram } from './calls.ts';
-import { bootTarget, emptyLogs, prepareBoot } from './contents.ts';
+import { attempt, bootTarget, emptyLogs, prepareBoot } from './contents.ts';
 import { createNetwork } from './network.ts';
 import type { Order, ProgramJob } from './order.ts';
-import { attempt, enterRoot } from './root.ts';
+import { enterRoot } from './root.ts';
 
 /** The numbers of capabilities(7). These act only on the sandbox's own files, processes and sockets. */
 const ownCapabilities = {
@@ -58,6 +58,12 @@ export async function buildSandbox(order: Order<unknown>): Promise<void> {
 
 const bootPollsMax = 600;
 
+async function requireLimits(): Promise<void> {
+  const end = await runProgram('systemctl', ['show', '--property=CapabilityBoundingSet', 'systemd-journald.service']);
+  if (end.kind !== 'exited' || end.output.includes('cap_sys_admin'))
+    throw new Error('its systemd does not limit the units');
+}
+
 export async function awaitBoot(): Promise<void> {
   for (let polls = 0; polls < bootPollsMax; polls += 1) {
     // On the host, the job would start the real services.
@@ -65,7 +71,7 @@ export async function awaitBoot(): Promise<void> {
     else if (!existsSync('/run/systemd/private')) await delay(50);
     else {
       const end = await runProgram('systemctl', ['start', bootTarget], { timeout: 30_000 });
-      if (end.kind === 'exited' && end.exitCode === 0) return;
+      if (end.kind === 'exited' && end.exitCode === 0) return requireLimits();
       await delay(50);
     }
   }

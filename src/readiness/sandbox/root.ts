@@ -33,14 +33,9 @@ export function enterRoot({ shown, hidden, writableBytes, network, hasSystemd }:
   mount('tmpfs', stage, 'tmpfs', 0, `size=${writableBytes},mode=700`);
   fs.mkdirSync(root);
   for (const [at, { path, options }] of shown.entries())
-    try {
-      overlay(path, options, `${stage}/${at}`);
-    } catch (error) {
-      // Overlays refuse some file systems, such as those that ignore case.
-      if (path === '/') throw error;
-    }
-  for (const path of hidden) attempt(() => mount('tmpfs', root + path, 'tmpfs', noDevices, 'size=1m,mode=755'));
-  if (network === 'host') for (const path of nameServices) attempt(() => bindReadOnly(path, root + path));
+    if (path === '/' || fs.existsSync(root + path)) overlay(path, options, `${stage}/${at}`);
+  for (const path of hidden) ifPresent(() => mount('tmpfs', root + path, 'tmpfs', noDevices, 'size=1m,mode=755'));
+  if (network === 'host') for (const path of nameServices) ifPresent(() => bindReadOnly(path, root + path));
   mountDevices(`${root}/dev`, writableBytes);
   mount('proc', `${root}/proc`, 'proc', noSuid | noDevices | noExec);
   mount('sysfs', `${root}/sys`, 'sysfs', readOnly | noSuid | noDevices | noExec);
@@ -48,7 +43,7 @@ export function enterRoot({ shown, hidden, writableBytes, network, hasSystemd }:
   for (const path of kernelSettings.map((name) => `${root}/proc/${name}`).filter(fs.existsSync))
     bindReadOnly(path, path);
   // Services mount these by themselves if they are absent, and no namespace separates them from the host's.
-  for (const path of globalFileSystems) attempt(() => mount('tmpfs', root + path, 'tmpfs', readOnly));
+  for (const path of globalFileSystems) ifPresent(() => mount('tmpfs', root + path, 'tmpfs', readOnly));
   // These settings belong to the sandbox's own network.
   if (network !== 'host') mount('/proc/sys/net', `${root}/proc/sys/net`, '', mountFlags.bind);
   process.chdir(root);
@@ -57,11 +52,13 @@ export function enterRoot({ shown, hidden, writableBytes, network, hasSystemd }:
   process.chdir('/');
 }
 
-/** For steps whose object may be absent on this host. */
-export function attempt(step: () => void): void {
+/** Sets up a barrier whose object may be absent on this host. Any other error ends the sandbox. */
+export function ifPresent(step: () => void): void {
   try {
     step();
-  } catch {}
+  } catch (error) {
+    if (!/^(ENOENT|ENOTDIR)$/.test((error as NodeJS.ErrnoException).code ?? '')) throw error;
+  }
 }
 
 function overlay(path: string, options: readonly string[], layer: string): void {
@@ -78,6 +75,9 @@ function overlay(path: string, options: readonly string[], layer: string): void 
     const layers = `lowerdir=${source},upperdir=${layer}/upper,workdir=${layer}/work`;
     // A service may rename a folder that exists on the host.
     mount('overlay', root + path, 'overlay', flags, `${layers},redirect_dir=on`);
+  } catch (error) {
+    // Overlays refuse some file systems, such as those that ignore case. Nothing of such a one is then reachable.
+    if (path === '/' || !fs.existsSync(layer) || (error as NodeJS.ErrnoException).code !== 'EINVAL') throw error;
   } finally {
     fs.closeSync(lower);
   }

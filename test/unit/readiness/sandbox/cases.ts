@@ -194,6 +194,18 @@ export const cases = {
     'SYSTEMD_GENERATOR_PATH=/nonexistent ReadKMsg=no Audit=no',
     `inside 'xargs -0n1 </proc/1/environ | grep GENERATOR; grep -h =no /run/systemd/journald.conf.d/*' ${withSystemd}`,
   ),
+  'takes CAP_SYS_ADMIN from its units, also from the commands that systemd does not limit': prints(
+    'CapabilityBoundingSet=~CAP_SYS_ADMIN 0 0 1 +/bin/sh',
+    `mkdir -p /etc/systemd/system; unit=/etc/systemd/system/a.service
+     printf '%s\\n' 'ExecStartPre=+/bin/sh probe' 'ExecStop=@+/bin/sh name probe' 'ExecStart=/bin/sh probe' >$unit
+     echo 'echo $((0x$(grep ^CapBnd /proc/self/status | cut -f2) >> 21 & 1))' >probe
+     inside "grep -h ^Cap /run/systemd/system.control/service.d/*; sed 's/^[^/]*//' $unit | sh" ${withSystemd}
+     grep -o '+/bin/sh' $unit | uniq`,
+  ),
+  'does not start if a barrier cannot be set up': prints(
+    'unavailable: ELOOP',
+    `rm -rf /var/log/journal; ln -s journal /var/log/journal; inside 'echo ran' | grep -oE '^unavailable:|ELOOP|ran'`,
+  ),
   "gives no job to the host's systemd": prints(
     'untouched',
     `mkdir /run/systemd; touch /run/systemd/private
