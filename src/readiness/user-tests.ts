@@ -4,10 +4,9 @@ import { basename, join, parse } from 'node:path';
 import { parseEntries } from '../core/findings/report.ts';
 import { explainShebangFault } from '../io/agents/shebang.ts';
 import { summarizeOutput } from '../io/process/output-summary.ts';
-import { judgeProgram } from '../io/process/program-trust.ts';
 import { quoting, type ReadinessFinding } from '../protocol/readiness.ts';
 import type { Check } from './check.ts';
-import { runProgram } from './program.ts';
+import { obstacleToProgram, runTrusted } from './trusted-run.ts';
 
 const testsMax = 16;
 const leftover = /^([.#]|README)|~$|\.(bak|old|orig|save|disabled|dpkg-\w+|rpm\w+)$/;
@@ -39,10 +38,9 @@ const notRun = (file: string, reason: string): ReadinessFinding[] => [
 ];
 
 async function runTest(file: string, isActive: boolean): Promise<ReadinessFinding[]> {
-  const verdict = judgeProgram({ file, args: [] });
-  const refusal = verdict.kind === 'approved' ? verdict.risk : verdict.reason;
+  const refusal = obstacleToProgram([file]);
   if (refusal !== undefined) return notRun(file, refusal);
-  const end = await runProgram(file, [], { env: { PAIRBEAT_ROLE: isActive ? 'active' : 'passive' } });
+  const end = await runTrusted({ command: [file], env: { PAIRBEAT_ROLE: isActive ? 'active' : 'passive' } });
   if (end.kind === 'timeout') return notRun(file, 'it took more than 10 s');
   if (end.kind === 'failed') return notRun(file, explainShebangFault(file) ?? end.reason);
   const findings = parseEntries(end.output.split('\n').filter((line) => /^(outage|blocker|warning|note):/i.test(line)));

@@ -2,12 +2,14 @@
  * Finds out who else can change a file, or what its path leads to. Root, the user of this process and the user `uid` do
  * not count. The path is walked one name at a time through open directories, so the facts are those of the opened file.
  */
-import { closeSync, constants, existsSync, fstatSync, lstatSync, openSync, readlinkSync, type Stats } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { closeSync, constants, fstatSync, lstatSync, openSync, readlinkSync, type Stats } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { libc } from '../system/libc.ts';
 import { O_PATH } from './plain-file.ts';
 
 export type Permissions = Pick<Stats, 'uid' | 'gid' | 'mode'>;
+
+export type Writable = Permissions & { readonly path: string; readonly hasAccessList: boolean };
 
 interface PathFacts {
   /** Why another user can make the path lead elsewhere. */
@@ -15,7 +17,7 @@ interface PathFacts {
   /** Why another user has chosen what the path leads to, or its content. */
   influence?: string;
   /** The directories on the way, and the file itself, to which another user can write. */
-  writable: Permissions[];
+  writable: Writable[];
   /** The owner of the first link on the way that another user may have made. */
   linkOwner?: number;
 }
@@ -40,14 +42,6 @@ export function otherWriter(status: Permissions, uid?: number, name = 'it'): str
   return (status.mode & 0o020) !== 0 && isForeignGroup ? `group ${status.gid} may write to ${name}` : undefined;
 }
 
-/** Returns the nearest parent in which a user other than root could replace the path. */
-export function foreignParent(path: string): string | undefined {
-  const parent = dirname(path);
-  if (parent === path) return undefined;
-  const { uid = 0, mode = 0 } = existsSync(parent) ? lstatSync(parent) : {};
-  return uid !== 0 || (mode & 0o022) !== 0 ? parent : foreignParent(parent);
-}
-
 /** With an access control list, the group's bits are the most that any listed user may do. */
 function listedWriter(descriptor: number, { mode }: Stats, name: string): string | undefined {
   if ((mode & 0o020) === 0) return undefined;
@@ -70,11 +64,12 @@ export function openPath(path: string, uid?: number): OpenedPath {
       const { uid: owner, gid, mode } = fstatSync(current);
       const folder = { uid: owner === rootUid ? 0 : owner, gid, mode };
       const label = `the directory ${place}`;
-      const writer = otherWriter(folder, uid, label) ?? listedWriter(current, fstatSync(current), label);
-      const expose = (): void => {
+      const listed = listedWriter(current, fstatSync(current), label);
+      const writer = otherWriter(folder, uid, label) ?? listed;
+      const expose = (by: Writable = { ...folder, path: place, hasAccessList: listed !== undefined }): void => {
         if (writer === undefined) return;
         facts.exposure ??= writer;
-        facts.writable.push(folder);
+        facts.writable.push(by);
       };
       const entry = `${descriptorPath(current)}/${name}`;
       let next: number;
@@ -87,8 +82,9 @@ export function openPath(path: string, uid?: number): OpenedPath {
       held.push(next);
       const status = fstatSync(next);
       // In a sticky directory, only its owner and the owner of an entry can replace that entry.
-      const isKept = (mode & sticky) !== 0 && isTrustedOwner(folder.uid, uid) && isTrustedOwner(status.uid, uid);
-      if (!isKept) expose();
+      if ((mode & sticky) === 0 || !isTrustedOwner(folder.uid, uid)) expose();
+      else if (!isTrustedOwner(status.uid, uid))
+        expose({ uid: status.uid, gid: 0, mode: 0, path: join(place, name), hasAccessList: false });
       if (!status.isSymbolicLink()) {
         [current, place] = [next, resolve(place, name)];
         continue;
@@ -107,10 +103,11 @@ export function openPath(path: string, uid?: number): OpenedPath {
     }
     const status = fstatSync(current);
     const writer = status.uid === rootUid && rootUid !== 0 ? undefined : otherWriter(status, uid, place);
-    const influence = writer ?? listedWriter(current, status, place);
+    const listed = listedWriter(current, status, place);
+    const influence = writer ?? listed;
     if (influence !== undefined) {
       facts.influence = influence;
-      facts.writable.push(status);
+      facts.writable.push({ ...status, path: place, hasAccessList: listed !== undefined });
     }
     held.splice(held.indexOf(current), 1);
     return { ...facts, descriptor: current, status };

@@ -81,6 +81,14 @@ export function judgeProgram(
   }
 }
 
+/** Returns the program, its interpreters and the scripts among its arguments. */
+export function examinedFiles(command: Command, searchPath?: string): string[] {
+  const files = new ExaminedFiles({ searchPath });
+  files.follow(located(command, { searchPath }) ?? command);
+  files.close();
+  return [...files.byPath.keys()];
+}
+
 const isRegular = (file: OpenedPath): file is OpenedPath & { readonly descriptor: number } =>
   'status' in file && file.status.isFile();
 

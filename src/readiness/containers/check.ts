@@ -3,6 +3,7 @@ import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { findingCodes, type ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, Service } from '../check.ts';
 import { propertyOf, showUnits } from '../unit-properties.ts';
+import { isExempt, rootRisk, untrustedSource } from './compose-file.ts';
 import type { Access } from './engine.ts';
 import { type Container, containerFault, EngineError, findImage, type Image, type Project } from './engine.ts';
 import { mountedPaths } from './mounts.ts';
@@ -117,6 +118,17 @@ async function findingsOf(one: Survey, context: CheckContext, show: typeof showU
       text: `The Compose project of ${unit} cannot be read`,
       output: error,
     });
+  }
+  if (workload.refusal !== undefined)
+    findings.push({
+      resource,
+      level: 'note',
+      text: `The images and the health of ${unit} are not checked, because ${workload.refusal}.`,
+    });
+  const source = workload.kind === 'generated' && one.project && untrustedSource(one.project);
+  if (source) {
+    const text = `${unit} mounts a path into a container, but ${rootRisk(source)}. Let only root change that folder.`;
+    findings.push({ resource, level: isExempt(project?.name) ? 'warning' : 'blocker', text });
   }
   if (one.containers === undefined)
     findings.push({ resource, level: 'note', text: 'Docker is stopped, so its images are not checked.' });

@@ -6,17 +6,64 @@ import { basename, dirname, resolve } from 'node:path';
 import { mayRunContainers } from '../../io/system/listening-ports.ts';
 import { afterLinks } from '../links.ts';
 import { propertyOf, type UnitProperties } from '../unit-properties.ts';
-import { type Command, commandsOf, environmentOf, scriptOf, scriptTextOf } from '../units/commands.ts';
+import {
+  type Command,
+  commandsOf,
+  environmentOf,
+  environmentPathsOf,
+  scriptOf,
+  scriptTextOf,
+} from '../units/commands.ts';
 import { literalPattern, splitWords, textOf } from '../units/unit-files.ts';
 import { projectFiles, unitProgram, untrustedPath } from './compose-file.ts';
-import { type Identity, label, projectFilter } from './engine.ts';
-import { projectOfRun } from './workload.ts';
+import {
+  type Container,
+  type Engine,
+  type Identity,
+  label,
+  listContainers,
+  type Project,
+  projectFilter,
+} from './engine.ts';
 
 export interface Claim {
   readonly program: string;
   /** It selects at least the claimed containers. */
   readonly filter: string;
   owns(container: Identity, all: readonly Identity[]): boolean;
+}
+
+export const ownedBy =
+  (claims: readonly Claim[], all: readonly Identity[]) =>
+  (one: Identity): boolean =>
+    claims.some((claim) => claim.owns(one, all));
+
+/** A host without the engine's program must not fail the stop that follows its failed start. */
+const noneIfMissing = (error: Error) => (error.message.endsWith('ENOENT') ? [] : Promise.reject(error));
+
+export async function candidatesOf(engine: Engine, claims: readonly Claim[]): Promise<Container[]> {
+  const filters = [...new Set(claims.map((one) => one.filter))];
+  return (await Promise.all(filters.map((filter) => listContainers(engine, filter).catch(noneIfMissing)))).flat();
+}
+
+/** The options of `docker run` and `podman run` that take no value. */
+const runSwitch =
+  /^-[ditPq]+$|^--(detach|disable-content-trust|env-host|http-proxy|init|interactive|no-healthcheck|no-hostname|no-hosts|oom-kill-disable|passwd|privileged|publish-all|quiet|read-only|read-only-tmpfs|replace|rm|rmi|sig-proxy|tls-verify|tty|unsetenv-all|use-api-socket)$/;
+
+/** Reads the arguments after `run` as a project with one service. Its name is empty without `--name`. */
+export function projectOfRun(args: readonly string[]): Project | undefined {
+  const options = new Map<string, string | undefined>();
+  let at = 0;
+  for (; args[at]?.startsWith('-'); at += 1) {
+    const [option = '', value] = args[at]!.split(/=(.*)/s);
+    const isComplete = value !== undefined || runSwitch.test(option) || /^-[^-]./.test(option);
+    options.set(option, isComplete ? value : args[++at]);
+  }
+  const image = args[at] ?? '';
+  if (options.has('--rootfs') || !/^\w[\w./:@-]*$/.test(image)) return undefined;
+  const isObtainable = options.get('--pull') !== 'never' && !image.startsWith('localhost/');
+  const service = { name: '', image, isObtainable, policy: options.get('--restart') ?? 'no', mayComplete: false };
+  return { name: options.get('--name') ?? '', services: [service] };
 }
 
 type Variables = Readonly<Record<string, string>>;
@@ -44,13 +91,17 @@ function composeClaim(program: string, options: string[], chosen: string[], cwd:
     basename(folder)
       .toLowerCase()
       .replace(/[^\w-]/g, '');
-  const isCertain = fixed !== undefined || (text.trim() !== '' && !name.includes('$'));
+  // Another user could name a foreign project and its services, or link to its file, and so have it stopped.
+  const isTrusted = untrustedPath([...settings, ...files]) === undefined;
+  const isCertain = !name.includes('$') && (fixed !== undefined || text.trim() !== '');
   const isInProject = ({ labels, service }: Identity): boolean => {
     const [first = ''] = (labels[`${label}.project.config_files`] ?? '').split(',');
     const origin = afterLinks(resolve('/', labels[`${label}.project.working_dir`] ?? '', first), []);
-    const isFromFiles = files.some((file) => afterLinks(file, []) === origin);
+    const isLinked = (file: string): boolean =>
+      afterLinks(file, []) === origin && !(untrustedPath([file]) && !untrustedPath([origin]));
+    const isFromFiles = files.some(isLinked);
     if (labels[`${label}.project`] !== name) return isFromFiles && !isCertain;
-    return isFromFiles || new RegExp(`^ +["']?${literalPattern(service)}["']?:`, 'm').test(text);
+    return isFromFiles || (isTrusted && new RegExp(`^ +["']?${literalPattern(service)}["']?:`, 'm').test(text));
   };
   const startedAmong = (all: readonly Identity[]): Set<string> => {
     const started = new Set(chosen);
@@ -89,13 +140,17 @@ function linesOf(command: Command): string[][] {
   const isInline = /sh$/.test(program) && /^-\w*c$/.test(args[0] ?? '');
   const text = isInline ? (args[1] ?? '') : scriptTextOf(command);
   if (!/docker|podman/.test(text) || engineProgram.test(basename(program))) return [[program, ...args]];
-  if (!isInline && untrustedPath(script) !== undefined) return [];
+  if (!isInline && untrustedPath([script]) !== undefined) return [];
   const plain = text.replaceAll('\\\n', ' ').replace(/\$\(dirname "?\$0"?\)/g, () => dirname(script));
   return plain.split(/\n|;|&&|\|/).map(splitWords);
 }
 
-export function claimsOf(properties: UnitProperties): Claim[] {
-  const env = environmentOf(properties);
+export function claimsOf(shown: UnitProperties): Claim[] {
+  // The variables of another user could name any container.
+  const isTrusted = untrustedPath(environmentPathsOf(shown)) === undefined;
+  const properties = new Map([...shown].filter(([name]) => isTrusted || name !== 'EnvironmentFiles'));
+  // Such a file may also rename the project, and a name with a variable counts as unknown.
+  const env: Variables = { ...(!isTrusted && { COMPOSE_PROJECT_NAME: '$' }), ...environmentOf(properties) };
   const isJob = propertyOf(properties, 'Type') === 'oneshot' && propertyOf(properties, 'RemainAfterExit') !== 'yes';
   const claimsIn = (command: Command): Claim[] => {
     const [first, , name = ''] = command.args;

@@ -1,10 +1,11 @@
 /** Runs Compose as root for the file that `pairbeat add service` or `init` was given. */
-import { existsSync, lstatSync, realpathSync, type Stats } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { throughLinks } from '../links.ts';
 import { type ProgramEnd, runProgram } from '../program.ts';
-import { textOf } from '../units/unit-files.ts';
-import { buildPaths, type Engine, EngineError } from './engine.ts';
+import { untrustedInput } from '../trusted-run.ts';
+import { statusOf, textOf } from '../units/unit-files.ts';
+import { buildPaths, type Engine, EngineError, type Project, readProject } from './engine.ts';
 
 /** The main process of a generated unit. Its arguments are a verb, the project's name and the file. */
 export const unitProgram: string = 'compose-unit.js';
@@ -15,47 +16,40 @@ const companions = ['.env', ...defaultNames.map((name) => name.replace('.', '.ov
 /** Compose reads these from its working directory, although no command names them. */
 export const projectFiles: readonly string[] = [...defaultNames, ...companions];
 
-export const docker: Engine = (args, timeout = 10_000) => runProgram('docker', args, { timeout });
+export const hostEngine =
+  (program: string, defaultMs: number = 10_000): Engine =>
+  (args, timeout = defaultMs) =>
+    runProgram(program, args, { timeout });
+export const docker: Engine = hostEngine('docker');
 
-const withParents = (path: string): string[] => (path === '/' ? [path] : [path, ...withParents(dirname(path))]);
+export const untrustedPath = (paths: readonly string[]): string | undefined =>
+  untrustedInput({ paths, trustsDocker: true })?.path;
 
-const nearest = (path: string): string => withParents(path).find(existsSync)!;
+/** A container may own the source of its mount, but no other user may be able to replace it by a link. */
+export const untrustedSource = ({ mounts = [] }: Project): string | undefined =>
+  untrustedPath(mounts.flatMap(({ path }) => (path ? throughLinks(path).map(dirname) : [])));
 
-/** Judges the file, its companions and the `named` paths. A member of the group docker can become root in any case. */
-export function untrustedPath(file: string, named: readonly string[] = []): string | undefined {
-  const rows = (name: string): string[][] =>
-    textOf(join('/etc', name))
-      .split('\n')
-      .map((line) => line.split(':'));
-  const groups = rows('group');
-  const [, , dockerGid, members = ''] = groups.find(([name]) => name === 'docker') ?? [];
-  const users = rows('passwd').filter(([name = '']) => members.split(',').includes(name));
-  const uids = [0, process.getuid!(), ...users.map(([, , uid]) => Number(uid))];
-  const ownGroups = groups.filter(([name, , , others]) => !others && users.some(([user]) => user === name));
-  // The group's bits also show an access control list, so those of root's group are not trusted.
-  const gids = [Number(dockerGid), ...ownGroups.map(([, , gid]) => Number(gid))];
-  const paths = [file, ...companions.map((name) => join(dirname(file), name)), ...named].flatMap((path) =>
-    throughLinks(path),
+export const rootRisk = (path: string): string =>
+  `a user outside the group docker can change ${path}, and could become root that way`;
+
+function refuse(untrusted: string | undefined): void {
+  if (untrusted !== undefined) throw new EngineError(rootRisk(untrusted));
+}
+
+/** The units of earlier releases lack this line. They still start, so that an upgrade stops no service. */
+export const sourcesRule: string = '# It does not start while another user can replace the source of a mount.';
+export const isExempt = (name: string | undefined): boolean => {
+  const text = textOf(`/etc/systemd/system/compose-${name}.service`);
+  return text !== '' && !text.includes(sourcesRule);
+};
+
+/** A build follows no link in its context. */
+const filesIn = (path: string): string[] =>
+  (statusOf(path)?.isDirectory() ? readdirSync(path, { recursive: true, withFileTypes: true }) : []).flatMap((entry) =>
+    entry.isSymbolicLink() ? [] : join(entry.parentPath, entry.name),
   );
-  const folders = paths.filter((path) => !existsSync(`${path}/`)).map((path) => realpathSync(nearest(dirname(path))));
-  const isOpen = (path: string, status: Stats): boolean => {
-    // The sticky bit protects the entries of a parent, but lets anyone add an override file to the folder itself.
-    const isProtected =
-      status.isSymbolicLink() || ((status.mode & 0o1000) !== 0 && !folders.includes(realpathSync(path)));
-    return !isProtected && (status.mode & (gids.includes(status.gid) ? 0o002 : 0o022)) !== 0;
-  };
-  return [...new Set(paths.map(nearest))]
-    .flatMap((path) => [...withParents(path), ...withParents(realpathSync(path))])
-    .find((path) => !uids.includes(lstatSync(path).uid) || isOpen(path, lstatSync(path)));
-}
 
-function trust(file: string, named?: readonly string[]): void {
-  const untrusted = untrustedPath(file, named);
-  if (untrusted !== undefined)
-    throw new EngineError(`a user outside the group docker can change ${untrusted}, and could become root that way`);
-}
-
-const namesFiles = /\b(include|extends|env_file|label_file)["']?\s*:|COMPOSE_(FILE|ENV_FILES)/;
+export const namesFiles: RegExp = /\b(include|extends|env_file|label_file)["']?\s*:|COMPOSE_(FILE|ENV_FILES)/;
 const strace = ['strace', '-f', '-qq', '-xx', '--seccomp-bpf', '--trace=%file', '--signal=none'];
 
 /** Compose parses an included file before that is known to be trusted, so it gets root's right to read, and no other. */
@@ -81,32 +75,34 @@ export const composeOf =
   (file: string, name?: string): Engine =>
   async (args, timeout = 10_000) => {
     if (!existsSync(file)) throw new EngineError(`${file} does not exist`);
-    trust(file);
     const cwd = dirname(file);
+    const paths = [file, ...companions.map((one) => join(cwd, one))];
+    refuse(untrustedPath(paths));
     const isDefault = defaultNames.find((one) => existsSync(join(cwd, one))) === basename(file);
     const options = isDefault ? [] : ['--file', file];
+    // With `--project-name`, a stop would not read the file, and so run no hooks.
+    const env = { PWD: cwd, HOME: rootHome(), COMPOSE_PROJECT_NAME: name };
     const run = ([program, ...first]: readonly string[], last: readonly string[]): Promise<ProgramEnd> =>
-      runProgram(program!, [...first, 'compose', ...options, ...last], {
-        cwd,
-        timeout,
-        // With `--project-name`, a stop would not read the file, and so run no hooks.
-        env: { PWD: cwd, HOME: rootHome(), COMPOSE_PROJECT_NAME: name },
-      });
-    const text = [file, ...companions.map((one) => join(cwd, one))].map((path) => textOf(path)).join('\n');
+      runProgram(program!, [...first, 'compose', ...options, ...last], { cwd, env, timeout });
+    const text = paths.map(textOf).join('\n');
     const isTraced = namesFiles.test(text);
     if (isTraced || text.includes('build')) {
       const configure = async (prefix: readonly string[]): Promise<ProgramEnd> => {
         const end = await run([...prefix, 'docker'], ['config', '--format', 'json']);
-        if (isTraced) trust(file, tracedPaths(end, cwd));
+        if (isTraced) refuse(untrustedPath(tracedPaths(end, cwd)));
         return end;
       };
       const first = await configure(isTraced ? [...strace, ...asReader] : []);
       // Only root can store a remote file that the project includes.
       const end = isTraced && first.kind === 'exited' && first.exitCode !== 0 ? await configure(strace) : first;
       // The trace is no message for a user, so the command itself reports a broken project.
-      if (end.kind === 'exited') trust(file, buildPaths(end.output));
-      else return end;
+      if (end.kind !== 'exited') return end;
+      const builds = buildPaths(end.output);
+      refuse(untrustedPath(args[0] === 'build' && !isExempt(name) ? [...builds, ...builds.flatMap(filesIn)] : builds));
     }
+    // A project without a name is about to be added.
+    if ((args[0] === 'up' || name === undefined) && !isExempt(name))
+      refuse(untrustedSource(await readProject((words) => run(['docker'], words))));
     return run(['docker'], args);
   };
 

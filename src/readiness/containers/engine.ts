@@ -92,6 +92,8 @@ interface ConfiguredService {
 interface Configuration {
   readonly name: string;
   readonly services: Record<string, ConfiguredService>;
+  readonly secrets?: Record<string, { file?: string } | null>;
+  readonly configs?: Configuration['secrets'];
   readonly volumes?: Record<string, { name?: string; driver?: string; driver_opts?: Record<string, string> } | null>;
 }
 
@@ -183,16 +185,13 @@ function policyOf({ restart = 'no', deploy }: ConfiguredService): string {
   return condition === undefined ? restart : ({ any: 'always', none: 'no' }[condition] ?? condition);
 }
 
-/** Returns the Dockerfiles in the output of `config`, and a file in each local build context. */
+/** Returns the Dockerfiles in the output of `config`, and the local build contexts. */
 export function buildPaths(output: string): string[] {
   const parsed = parseConfiguration(output);
   return Object.values(parsed.ok ? parsed.value.services : {}).flatMap(({ build = {} }) => {
     const { context = '', dockerfile = 'Dockerfile', additional_contexts: others = {} } = build;
-    const files = [context, ...Object.values(others)].map((folder) => `${folder}/.dockerignore`);
-    return [
-      ...(context.startsWith('/') ? [resolve(context, dockerfile)] : []),
-      ...files.filter((file) => /^\/.+\//.test(file)),
-    ];
+    const folders = [context, ...Object.values(others)].filter((folder) => folder.startsWith('/'));
+    return [...(context.startsWith('/') ? [resolve(context, dockerfile)] : []), ...folders];
   });
 }
 
@@ -225,7 +224,10 @@ export async function readProject(compose: Engine): Promise<Project> {
       const isObtainable = build !== undefined || pull_policy !== 'never';
       return { name, image, isObtainable, policy, mayComplete: isAwaited(name) || !isServer };
     });
-  return { name: parsed.value.name, services, mounts: mountsOf(parsed.value) };
+  const { name, secrets = {}, configs = {} } = parsed.value;
+  const files = [...Object.values(secrets), ...Object.values(configs)].flatMap((one) => one?.file ?? []);
+  const mounts = [...mountsOf(parsed.value), ...files.map((path) => ({ path, access: 'readOnly' as const }))];
+  return { name, services, mounts };
 }
 
 /** Returns a clause about the first container that should serve and does not. */

@@ -4,12 +4,12 @@ import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { replaceDurably } from '../../durable/files.ts';
 import { hasMarker } from '../../io/agents/start-markers.ts';
 import { containerUnits, engineStarters } from '../../io/agents/unit-drop-in.ts';
-import { runProgram } from '../program.ts';
 import { propertyOf, showUnits } from '../unit-properties.ts';
 import { commandsOf } from '../units/commands.ts';
 import { expandWildcards, textOf } from '../units/unit-files.ts';
-import { type Claim, claimsOf } from './claims.ts';
-import { ask, type Container, type Engine, type Identity, listContainers, storedContainer } from './engine.ts';
+import { type Claim, candidatesOf, claimsOf, ownedBy } from './claims.ts';
+import { hostEngine } from './compose-file.ts';
+import { ask, type Container, type Engine, storedContainer } from './engine.ts';
 
 /** Only tests pass other functions than those of `engineHost`. */
 export interface EngineHost {
@@ -23,19 +23,12 @@ export interface EngineHost {
 export const engineHost = (runDir: string): EngineHost => ({
   runDir,
   show: showUnits,
-  engine:
-    (program) =>
-    (args, timeout = 20_000) =>
-      runProgram(program, args, { timeout }),
+  engine: (program) => hostEngine(program, 20_000),
   units: (program) => containerUnits(runDir, program),
 });
 
 const parseSettings: JsonParser<{ 'data-root'?: string }> = jsonParser({ type: 'object' });
 const idsOf = (containers: readonly Container[]): string[] => containers.map(({ id }) => id);
-/** A host without the engine's program must not fail the stop that follows its failed start. */
-const noneIfMissing = (error: Error) => (error.message.endsWith('ENOENT') ? [] : Promise.reject(error));
-const ownedBy = (claims: readonly Claim[], all: readonly Identity[]) => (one: Identity) =>
-  claims.some((claim) => claim.owns(one, all));
 
 /** A marker exists while the cluster runs the unit here, and while the unit is unmanaged. */
 async function claimsNow(
@@ -76,9 +69,7 @@ export async function stopStrays(
     if (/^(de)?activating$/.test(state)) throw new Error(`docker.service is ${state}`);
     if (/^(inactive|failed)$/.test(state)) continue;
     const engine = host.engine(program);
-    const all: Container[] = [];
-    for (const filter of new Set(refused.map((one) => one.filter)))
-      all.push(...(await listContainers(engine, filter).catch(noneIfMissing)));
+    const all = await candidatesOf(engine, refused);
     const strays = all.filter((one) => ownedBy(refused, all)(one) && !ownedBy(allowed, all)(one));
     // With these policies, a stopped container does not start at a boot, and a running one still restarts after a crash.
     const policy = program === 'docker' ? 'unless-stopped' : 'on-failure';

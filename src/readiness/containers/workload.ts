@@ -1,18 +1,19 @@
 /** Finds the containers that a unit runs. The engine is asked as the unit would ask it: with its program, user and settings. */
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import {
   type Listener,
   type ListeningSocket,
   mayRunContainers,
   unitListeners,
 } from '../../io/system/listening-ports.ts';
-import { runAs } from '../program.ts';
+import { type Inputs, runTrusted, untrustedInput } from '../trusted-run.ts';
 import { propertyOf, showUnits, type UnitProperties } from '../unit-properties.ts';
 import { accountOf, root } from '../units/account.ts';
-import { type Command, commandsOf, environmentOf } from '../units/commands.ts';
+import { type Command, commandsOf, environmentOf, scriptTextOf } from '../units/commands.ts';
 import { isRunning } from '../units/unit.ts';
-import { startOf } from '../units/unit-files.ts';
-import { composeOf, docker, unitProgram } from './compose-file.ts';
+import { expandWildcards, startOf, statusOf, textOf } from '../units/unit-files.ts';
+import { candidatesOf, claimsOf, ownedBy, projectOfRun } from './claims.ts';
+import { composeOf, docker, hostEngine, namesFiles, projectFiles, unitProgram } from './compose-file.ts';
 import { type Container, type Engine, listContainers, type Project, projectFilter, readProject } from './engine.ts';
 
 export interface Workload {
@@ -22,28 +23,10 @@ export interface Workload {
   readonly engine: Engine;
   /** The folders and files from which the project is read. */
   readonly paths: readonly string[];
+  /** Why the unit's own program is not asked, so that only its containers are known. */
+  readonly refusal?: string;
   project(): Promise<Project>;
   containers(project: string): Promise<Container[]>;
-}
-
-/** The options of `docker run` and `podman run` that take no value. */
-const runSwitch =
-  /^-[ditPq]+$|^--(detach|disable-content-trust|env-host|http-proxy|init|interactive|no-healthcheck|no-hostname|no-hosts|oom-kill-disable|passwd|privileged|publish-all|quiet|read-only|read-only-tmpfs|replace|rm|rmi|sig-proxy|tls-verify|tty|unsetenv-all|use-api-socket)$/;
-
-/** Reads the arguments after `run` as a project with one service. Its name is empty without `--name`. */
-export function projectOfRun(args: readonly string[]): Project | undefined {
-  const options = new Map<string, string | undefined>();
-  let at = 0;
-  for (; args[at]?.startsWith('-'); at += 1) {
-    const [option = '', value] = args[at]!.split(/=(.*)/s);
-    const isComplete = value !== undefined || runSwitch.test(option) || /^-[^-]./.test(option);
-    options.set(option, isComplete ? value : args[++at]);
-  }
-  const image = args[at] ?? '';
-  if (options.has('--rootfs') || !/^\w[\w./:@-]*$/.test(image)) return undefined;
-  const isObtainable = options.get('--pull') !== 'never' && !image.startsWith('localhost/');
-  const service = { name: '', image, isObtainable, policy: options.get('--restart') ?? 'no', mayComplete: false };
-  return { name: options.get('--name') ?? '', services: [service] };
 }
 
 export function generatedWorkload(name: string, file: string): Workload {
@@ -57,6 +40,28 @@ export function generatedWorkload(name: string, file: string): Workload {
   };
 }
 
+/** Asks the host's own program, without any setting of the unit. */
+function claimedWorkload(properties: UnitProperties, program: Workload['program'], refusal: string): Workload {
+  const [engine, claims] = [hostEngine(program), claimsOf(properties).filter((one) => one.program === program)];
+  const containers = (): Promise<Container[]> =>
+    candidatesOf(engine, claims).then((all) => all.filter(ownedBy(claims, all)));
+  const project = async (): Promise<Project> => ({ name: '', services: [] });
+  return { kind: 'run', program, engine, paths: [], refusal, project, containers };
+}
+
+/** Adds the files that a wrapper script or a Compose file names, as far as they are written out. */
+function withNamedFiles(paths: readonly string[], cwd: string): string[] {
+  const files = new Set(paths);
+  for (const file of files) {
+    const text = startOf(file, 2) === '#!' ? scriptTextOf({ program: file, args: [] }) : textOf(file);
+    if (files.size > 1024 || text.includes('\0') || !(text.startsWith('#!') || namesFiles.test(text))) continue;
+    for (const word of new Set(text.match(/[\w./@+-]+/g)))
+      for (const path of [resolve(cwd, word), join(dirname(file), word)])
+        if (statusOf(path)?.isFile() ?? /^\/(?!tmp|run|dev)\w+\/./.test(word)) files.add(path);
+  }
+  return [...files];
+}
+
 async function ownWorkload(properties: UnitProperties, command: Command): Promise<Workload | undefined> {
   const { program, args } = command;
   const account = await accountOf(properties);
@@ -64,26 +69,44 @@ async function ownWorkload(properties: UnitProperties, command: Command): Promis
   const user = command.isPrivileged ? root : account.user;
   const folder = propertyOf(properties, 'WorkingDirectory').replace(/^[!-]/, '') || '/';
   const cwd = folder === '~' ? (account.user.home ?? '/') : folder;
-  const env = { HOME: account.user.home, PWD: cwd, ...environmentOf(properties) };
+  const env: Record<string, string> = { HOME: account.user.home ?? '/', PWD: cwd, ...environmentOf(properties) };
+  const verbAt = args.findIndex((word) => /^(up|start|run)$/.test(word));
+  const words = args.slice(0, verbAt).flatMap((word) => word.split('='));
+  const valuesOf = (option: RegExp): string[] =>
+    words.flatMap((word, at) => (option.test(words[at - 1] ?? '') ? resolve(cwd, word) : []));
+  // The client runs the plugins and the helpers that its own folder names.
+  const [client = env['DOCKER_CONFIG'] ?? `${env['HOME']}/.docker`] = valuesOf(/^--config$/);
+  const own = ['config.json', 'cli-plugins', 'cli-plugins/*'].flatMap((name) =>
+    expandWildcards(resolve(cwd, client, name)),
+  );
+  const inputsOf = (files: readonly string[], where: string): Inputs => {
+    const paths = withNamedFiles([program, ...own, ...words.filter((word) => /^\.*\//.test(word)), ...files], cwd);
+    return { command: [program], user, env, cwd: where, unit: properties, paths, trustsDocker: true };
+  };
   const engineOf =
-    (file: string, first: readonly string[], where = '/'): Engine =>
-    (rest, timeout = 10_000) =>
-      runAs(user, file, [...first, ...rest], { cwd: where, env, timeout });
+    (inputs: Inputs, ...first: string[]): Engine =>
+    (rest, timeoutMs = 10_000) =>
+      runTrusted({ ...inputs, command: [...first, ...rest], timeoutMs });
   const name = basename(program);
   const composeAt = name === 'docker' ? args.indexOf('compose') : -1;
   const upAt = args.findIndex((word) => word === 'up' || word === 'start');
   // The first version of docker-compose is a script, and cannot print JSON.
   if (upAt > composeAt && (composeAt >= 0 || (name === 'docker-compose' && !startOf(program, 64).includes('python')))) {
-    const engine = composeAt < 0 ? engineOf('docker', []) : engineOf(program, args.slice(0, composeAt));
-    const words = args.slice(0, upAt).flatMap((word) => word.split('='));
-    const named = words.filter((_, at) => /^(-f|--file|--env-file|--project-directory)$/.test(words[at - 1] ?? ''));
+    const named = valuesOf(/^(-f|--file|--env-file|--project-directory)$/);
+    const folders = [cwd, ...valuesOf(/^--project-directory$/), ...valuesOf(/^(-f|--file)$/).map(dirname)];
+    const inputs = inputsOf([...named, ...folders.flatMap((one) => projectFiles.map((file) => join(one, file)))], cwd);
+    const refusal = untrustedInput(inputs);
+    if (refusal !== undefined) return claimedWorkload(properties, 'docker', refusal.reason);
+    // The project's folder may be on a volume of the peer.
+    const first = composeAt < 0 ? ['docker'] : [program, ...args.slice(0, composeAt)];
+    const engine = engineOf({ ...inputs, cwd: '/', paths: own }, ...first);
     return {
       kind: 'compose',
       program: 'docker',
       engine,
-      paths: [cwd, ...named.map((path) => resolve(cwd, path))],
+      paths: [cwd, ...named],
       async project() {
-        const project = await readProject(engineOf(program, args.slice(0, upAt), cwd));
+        const project = await readProject(engineOf(inputs, program, ...args.slice(0, upAt)));
         const chosen = project.services.filter((service) => args.includes(service.name, upAt + 1));
         return chosen.length === 0 ? project : { ...project, services: chosen };
       },
@@ -94,10 +117,10 @@ async function ownWorkload(properties: UnitProperties, command: Command): Promis
   const project = runAt < 0 || composeAt >= 0 ? undefined : projectOfRun(args.slice(runAt + 1));
   // Rootless podman would leave a process behind, in the control group of the caller.
   if (project === undefined || (name !== 'docker' && (name !== 'podman' || user.uid !== root.uid))) return undefined;
-  const engine = engineOf(
-    program,
-    args.slice(0, runAt).filter((word) => word !== 'container'),
-  );
+  const inputs = inputsOf([], '/');
+  const refusal = untrustedInput(inputs);
+  if (refusal !== undefined) return claimedWorkload(properties, name, refusal.reason);
+  const engine = engineOf(inputs, program, ...args.slice(0, runAt).filter((word) => word !== 'container'));
   const filter = `name=^/?${project.name.replaceAll('.', '\\.')}$`;
   return {
     kind: 'run',

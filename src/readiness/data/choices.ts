@@ -1,9 +1,9 @@
 /** Finds the folders for which an administrator has not chosen what a failover does, and words the choices. */
+import { dirname } from 'node:path';
 import { publicText } from '../../core/base/public-text.ts';
 import { isWithin } from '../../core/kept-files/entries.ts';
 import { refusalOf } from '../../core/kept-files/refusals.ts';
 import { isAnonymousVolume } from '../../core/volume/engine-volume.ts';
-import { foreignParent } from '../../io/files/path-writers.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
 import { mountOf } from '../../io/health/volumes.ts';
 import { pathsOf, readSets } from '../../io/kept-files/records.ts';
@@ -11,6 +11,7 @@ import { mountPointsIn } from '../../io/system/mount-points.ts';
 import { type Acceptance, isNamedBy } from '../../protocol/readiness.ts';
 import { ignoredAfter, readRecord } from '../compare/record.ts';
 import { mountsFor, type SandboxHost } from '../sandbox/sandbox.ts';
+import { untrustedInput } from '../trusted-run.ts';
 import { parseProperties } from '../unit-properties.ts';
 import { textOf } from '../units/unit-files.ts';
 import { entryAt, type IsLocal, isData, mountedData } from './data-files.ts';
@@ -90,7 +91,7 @@ const asArgument = (path: string): string => (/^[\w./@+-]+$/.test(path) ? path :
 function betterPlace(folder: string): string | undefined {
   if (isAnonymousVolume(folder)) return 'a named volume';
   if (entryAt(folder)?.isFile()) return 'a folder of its own';
-  return foreignParent(folder) ? 'a folder whose parents only root can change' : undefined;
+  return untrustedInput({ paths: [dirname(folder)] }) ? 'a folder whose parents only root can change' : undefined;
 }
 
 /** A copy of a database that is in use is damaged. */

@@ -4,6 +4,7 @@ import { closeSync, fstatSync, openSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { ReadinessFinding } from '../../protocol/readiness.ts';
 import { runProgram } from '../program.ts';
+import { untrustedInput } from '../trusted-run.ts';
 import { digestOf } from '../units/loading.ts';
 import { expandWildcards, statusOf, textOf } from '../units/unit-files.ts';
 import { distinct, portsText } from './endpoints.ts';
@@ -82,7 +83,8 @@ function withIncludes(file: string): string[] {
   const files = new Set([file]);
   for (const one of files)
     for (const [, pattern = ''] of textOf(one).matchAll(/^[^#\n]*\binclude\s+"(.+?)"/gm))
-      for (const path of expandWildcards(resolve('/etc', pattern))) if (files.size < 256) files.add(path);
+      for (const path of [resolve('/etc', pattern), ...expandWildcards(resolve('/etc', pattern))])
+        if (files.size < 256) files.add(path);
   return [...files];
 }
 
@@ -99,8 +101,7 @@ export async function checkSavedRules(
   const findings: ReadinessFinding[] = [];
   for (const source of sources) {
     // At the limit, the list may lack a file of another user.
-    if (source.files.length >= 256) continue;
-    if (!source.files.map(statusOf).every((one) => one?.uid === 0 && (one.mode & 0o022) === 0)) continue;
+    if (source.files.length >= 256 || untrustedInput({ paths: source.files }) !== undefined) continue;
     // nft refuses a rule such as `iif eth0` unless the device exists.
     const words = new Set(source.files.flatMap((file) => textOf(file).split(/[^\w.-]+/)));
     const devices = distinct([...facts.local.map(({ device }) => device), ...namesIn('/sys/class/net')]);

@@ -1,16 +1,14 @@
 /** Runs a server's own configuration test in a sandbox, with the arguments, the environment and the rights of its unit. */
-import { closeSync, existsSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { isIPv6, SocketAddress } from 'node:net';
 import { publicText } from '../../core/base/public-text.ts';
-import { openPath } from '../../io/files/path-writers.ts';
 import type { Host } from '../check.ts';
 import { afterLinks } from '../links.ts';
-import type { ProgramEnd } from '../program.ts';
-import type { ProgramJob } from '../sandbox/order.ts';
-import { mountsFor, runInSandbox } from '../sandbox/sandbox.ts';
+import { mountsFor } from '../sandbox/sandbox.ts';
+import { type Job, runTrustedInSandbox, untrustedInput } from '../trusted-run.ts';
 import { propertyOf } from '../unit-properties.ts';
-import { accountOf, root } from '../units/account.ts';
-import { environmentFilesOf, environmentOf } from '../units/commands.ts';
+import { accountOf } from '../units/account.ts';
+import { environmentOf } from '../units/commands.ts';
 import { isLog, pathsIn } from '../units/provided-paths.ts';
 import { isRunning, type Unit } from '../units/unit.ts';
 import { configurationOf } from './configuration.ts';
@@ -26,7 +24,6 @@ export type TestResult =
   | { readonly kind: 'postponed' }
   | { readonly kind: 'failed'; readonly error: string; readonly preventsStart: boolean };
 
-const timeoutMs = 10_000;
 const inconclusive = { kind: 'inconclusive' } as const;
 const failed = (error: string, preventsStart = true): TestResult => ({
   kind: 'failed',
@@ -43,7 +40,7 @@ export async function testConfiguration(
 ): Promise<TestResult> {
   const { properties, workingDirectory } = unit;
   if (unit.account.kind === 'missing' || propertyOf(properties, 'DynamicUser') === 'yes') return inconclusive;
-  const { files, isWhole, text } = configurationOf(unit, server);
+  const { files, modules, isWhole, text } = configurationOf(unit, server);
   const hidden = mountsFor(host).hidden.map((mount) => `${mount}/`);
   const isHidden = (path: string): boolean =>
     host.isOnClusterMount(path) || hidden.some((mount) => `${afterLinks(path, hidden)}/`.startsWith(mount));
@@ -51,25 +48,18 @@ export async function testConfiguration(
   const reader = unit.account.user.uid === 0 ? server.reader : undefined;
   const account = reader === undefined ? unit.account : await accountOf(new Map([['User', [reader]]]));
   if (account.kind === 'missing') return failed(`the ${account.what} does not exist`);
-  const [program] = server.test;
-  const inputs = [program, ...files, ...environmentFilesOf(properties).map(({ path }) => path)];
-  if (account.user.uid === 0 && (!isWhole || inputs.some((path) => !isAccepted(path) && isOpenToOthers(path))))
-    return inconclusive;
+  const { user } = account;
+  const paths = [...files, ...modules];
+  const env = environmentOf(properties);
+  const test: Job = { command: server.test, user, cwd: workingDirectory, env, unit: properties, paths, isAccepted };
   const hasSystemd = isConfined(unit);
-  const command = hasSystemd ? confinedCommand(unit, account.user, server.test) : server.test;
-  if (command === undefined) return inconclusive;
-  const job: ProgramJob = hasSystemd
-    ? { kind: 'program', user: root, command, environment: {}, workingDirectory: '/', timeoutMs }
-    : {
-        kind: 'program',
-        user: account.user,
-        command,
-        environment: environmentOf(properties),
-        workingDirectory,
-        timeoutMs,
-      };
-  const surroundings = { hasSystemd, network: 'host', logs: pathsIn(text).filter(isLog).slice(0, 256) } as const;
-  const answer = await runInSandbox<ProgramEnd>(host, surroundings, job, { timeoutMs: timeoutMs + 3000 });
+  const command = hasSystemd ? confinedCommand(unit, user, server.test) : server.test;
+  if (command === undefined || (user.uid === 0 && !isWhole) || (hasSystemd && untrustedInput(test)))
+    return inconclusive;
+  // For a confined test, systemd reads the environment files as root.
+  const job = hasSystemd ? { command, unit: properties, isAccepted } : test;
+  const answer = await runTrustedInSandbox(host, job, { hasSystemd, logs: pathsIn(text).filter(isLog).slice(0, 256) });
+  if (answer.kind === 'refused') return inconclusive;
   if (answer.kind === 'unavailable') return { kind: 'inconclusive', obstacle: answer.reason };
   if (answer.kind !== 'done') return { kind: answer.kind === 'timeout' ? 'timeout' : 'postponed' };
   const end = answer.value;
@@ -84,13 +74,6 @@ export async function testConfiguration(
   if (pathsIn(error).some(isHidden) || error.includes('No space left on device')) return inconclusive;
   if (!isRunning(properties) && isCuredByStart(error, unit, host)) return inconclusive;
   return failed(error, !server.tolerated?.test(output));
-}
-
-/** A configuration can load code, and its author may lack the right to reload the server. */
-function isOpenToOthers(path: string): boolean {
-  const opened = openPath(path);
-  if ('descriptor' in opened) closeSync(opened.descriptor);
-  return (opened.influence ?? opened.exposure) !== undefined;
 }
 
 const noise =

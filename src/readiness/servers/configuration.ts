@@ -37,7 +37,7 @@ function follow(first: readonly string[], server: Server): Configuration {
   /** Each file with the other user who has included it. */
   const files = new Map<string, User | undefined>(first.map((file) => [file, undefined]));
   const texts: string[] = [];
-  const modules: string[] = [];
+  const modules = [...server.test.join(' ').matchAll(loadedCode)].map(([, path = '']) => path);
   const variables = server.variables && new Variables(server.variables);
   /** The includes with a variable, which a file that is read later may define. */
   const deferred: Authored[] = [];

@@ -20,6 +20,10 @@ export const environmentFilesOf = (properties: UnitProperties): { path: string; 
     isOptional: line.endsWith('=yes)'),
   }));
 
+/** A pattern is included, because its folder can get another match. */
+export const environmentPathsOf = (properties: UnitProperties): string[] =>
+  environmentFilesOf(properties).flatMap(({ path }) => [path, ...expandWildcards(path)]);
+
 export function environmentOf(properties: UnitProperties): Record<string, string> {
   const environment: Record<string, string> = {};
   for (const word of listOf(properties, 'Environment'))
@@ -93,7 +97,7 @@ export function scriptOf({ program, args }: Pick<Command, 'program' | 'args'>): 
 }
 
 /** Returns the command's script without comments, or an empty text for a compiled program. */
-export function scriptTextOf(command: Command): string {
+export function scriptTextOf(command: Pick<Command, 'program' | 'args'>): string {
   const file = scriptOf(command) ?? command.program;
   return startOf(file, 64).includes('\0') ? '' : textOf(file).replace(/^[ \t]*#(?!!).*/gm, '');
 }

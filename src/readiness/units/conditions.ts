@@ -1,7 +1,8 @@
 /** Evaluates the `Condition...=` and `Assert...=` lines of a unit. systemd itself does so only at a start. */
 import type { Stats } from 'node:fs';
 import { markerDirectory } from '../../io/agents/start-markers.ts';
-import { runAs, runProgram } from '../program.ts';
+import { runProgram } from '../program.ts';
+import { runTrusted } from '../trusted-run.ts';
 import { root } from './account.ts';
 import { commandsOf } from './commands.ts';
 import { isVolatile, pathsIn } from './provided-paths.ts';
@@ -44,7 +45,9 @@ export async function pathTestsFault(unit: Unit): Promise<Fault | undefined> {
     // Any other command may change the result of the later ones.
     if (!/^((\/usr)?\/bin\/)?(test|mountpoint)$/.test(program)) break;
     if (command.ignoresFailure || !command.isExact || args.flatMap(pathsIn).some(unit.isProvided)) continue;
-    const end = await runAs(command.isPrivileged ? root : fileUser, program, args, { cwd: workingDirectory });
+    const user = command.isPrivileged ? root : fileUser;
+    const cwd = args.every((word) => /^[-!/]/.test(word)) ? '/' : workingDirectory;
+    const end = await runTrusted({ command: [program, ...args], user, cwd, unit: properties });
     // The other arguments may be secrets.
     const shown = [program, ...args.map((word) => (/^(-\w$|!$|\/)/.test(word) ? word : '...'))].join(' ');
     if (end.kind === 'exited' && end.exitCode !== 0)

@@ -91,11 +91,16 @@ export interface Directive {
   readonly value: string;
 }
 
+export const unitFilesOf = (properties: UnitProperties): string[] => [
+  ...(properties.get('FragmentPath') ?? []),
+  ...listOf(properties, 'DropInPaths'),
+];
+
 const parsed = new WeakMap<UnitProperties, Directive[]>();
 
 export function allDirectivesOf(properties: UnitProperties): Directive[] {
   if (!parsed.has(properties)) {
-    const text = [propertyOf(properties, 'FragmentPath'), ...listOf(properties, 'DropInPaths')].map(textOf).join('\n');
+    const text = unitFilesOf(properties).map(textOf).join('\n');
     const joined = text.replace(/^[ \t]*[#;].*\n/gm, '').replace(/\\\r?\n/g, ' ');
     // systemd ignores a condition in another section than [Unit].
     const sections = joined

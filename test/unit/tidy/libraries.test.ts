@@ -102,6 +102,46 @@ const childProcessUsers: Readonly<Record<string, string>> = {
   'src/io/witness/connection.ts': 'the witness client as a co-process',
 };
 
+const launchers = /^(run(Program|As|AsRoot|InSandbox)|execa(Sync)?|spawn(As|Sync)?|execFile(Sync)?|judgeProgram)$/;
+
+/** Returns whether a call takes its program from a variable, or passes a folder or variables to a fixed one. */
+function launchesChosenProgram(text: string): boolean {
+  const isFixed = (node: SyntaxNode | undefined): boolean =>
+    node?.type === 'StringLiteral' ||
+    (node?.type === 'ArrayExpression' && isFixed((node['elements'] as SyntaxNode[])[0]));
+  return nodesOf(text).some(({ node }) => {
+    if (node.type !== 'CallExpression' || !launchers.test(String(nameOf(node['callee'])))) return false;
+    const source = text.slice(Number(node['start']), Number(node['end']));
+    return !isFixed((node['arguments'] as SyntaxNode[])[0]) || /[{,]\s*(cwd|env)\s*[,}]|\bcwd:/.test(source);
+  });
+}
+
+/** The checks and procedures with such a call, by the reason why it need not go through `runTrusted`. */
+const otherLaunchers: Readonly<Record<string, string>> = {
+  'the function itself, and its means': 'trusted-run.ts program.ts sandbox/sandbox.ts sandbox/inside.ts',
+  'it has asked untrustedInput': 'containers/compose-file.ts rehearsal/questions.ts rehearsal/host-steps.ts',
+  'the source names the program': `alerts/node-steps.ts backup/make-backup.ts dissolve/host-steps.ts fencing/kinds/proxmox.ts
+    fencing/kinds/run.ts init/connect.ts init/systemd.ts patch/command-unit.ts ports/system.ts rehearsal/plan.ts resident.ts
+    switch/machine.ts volume/disks.ts volume/give-back.ts`,
+  "PostgreSQL's programs run as its user": `postgresql/node/clusters.ts postgresql/node/collations.ts postgresql/node/needs.ts
+    postgresql/node/restart-checks.ts postgresql/node/service.ts`,
+};
+
+describe('a program that a unit, a project or a setting names', () => {
+  it('is run by no check or procedure except through runTrusted', () => {
+    const area = /^src\/(readiness|admin\/procedures)\//;
+    const found = files.filter((file) => area.test(file) && launchesChosenProgram(textOf(file)));
+    const listed = Object.values(otherLaunchers).join(' ').split(/\s+/);
+    expect(found.map((file) => file.replace(area, '')).sort()).toEqual(listed.sort());
+  });
+
+  it('has a rule that detects a planted violation', () => {
+    expect(launchesChosenProgram('runAs(user, program, args)')).toBe(true);
+    expect(launchesChosenProgram("runProgram('docker', ['compose'], { cwd })")).toBe(true);
+    expect(launchesChosenProgram("runProgram(['systemctl', 'show', unit])")).toBe(false);
+  });
+});
+
 describe('child processes', () => {
   it('are started through execa, except in the listed files', () => {
     const candidates = files.filter((file) => textOf(file).includes('child_process'));

@@ -4,12 +4,13 @@ import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../du
 import { type Contents, digestOfEntries, readTree, type Tree } from '../../../io/kept-files/read-tree.ts';
 import * as records from '../../../io/kept-files/records.ts';
 import { digestOf, Obstacle } from '../../../io/kept-files/walk.ts';
+import { obstacleToProgram } from '../../../readiness/trusted-run.ts';
 import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
 import { isRunning } from '../../../readiness/units/unit.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { forgetPatch, type Inspection, inspect, inspectWhenQuiet, problemOf, type QuietRequest } from './inspect.ts';
 import { type Delivery, install, requireAdded, requireAllowed } from './install.ts';
-import { namedReaders, readersOf, refusalOfCheck, reload, runTests, surveyServices } from './services.ts';
+import { namedReaders, readersOf, reload, runTests, surveyServices } from './services.ts';
 import { updateBootUnit } from './start-order.ts';
 import { changeState, readVersion, withAgreed, withWholeFiles } from './store.ts';
 import { takeBack, watchServices, workingServices } from './trial.ts';
@@ -51,7 +52,7 @@ export interface HostSteps {
 
 async function findUses(context: NodeContext, set: records.PathSet): Promise<Uses> {
   const { paths, check, reload: named } = set;
-  const reason = check.length > 0 ? refusalOfCheck(check) : undefined;
+  const reason = check.length > 0 ? obstacleToProgram(check) : undefined;
   if (reason !== undefined) throw new Obstacle('kept-files-check-refused', { program: check[0]!, reason });
   const host = await surveyServices(context);
   const path = paths.find((one) => host?.isOnClusterMount(one));

@@ -6,20 +6,17 @@ import { hasSystemd } from '../../../io/agents/unit-drop-in.ts';
 import { type PathSet, pathsOf, readSets } from '../../../io/kept-files/records.ts';
 import { Obstacle } from '../../../io/kept-files/walk.ts';
 import { summarizeOutput } from '../../../io/process/output-summary.ts';
-import { judgeProgram } from '../../../io/process/program-trust.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { CheckedResource } from '../../../protocol/readiness.ts';
 import type { Host } from '../../../readiness/check.ts';
 import { itemsOf } from '../../../readiness/compare/items.ts';
 import { type ProgramEnd, runProgram } from '../../../readiness/program.ts';
-import type { ProgramJob } from '../../../readiness/sandbox/order.ts';
-import { runInSandbox } from '../../../readiness/sandbox/sandbox.ts';
 import { configurationOf } from '../../../readiness/servers/configuration.ts';
 import { testConfiguration } from '../../../readiness/servers/configuration-test.ts';
 import { type Server, serverOf } from '../../../readiness/servers/table.ts';
 import { surveyHost } from '../../../readiness/survey.ts';
+import { obstacleToProgram, runTrusted, runTrustedInSandbox } from '../../../readiness/trusted-run.ts';
 import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
-import { root } from '../../../readiness/units/account.ts';
 import { pathsIn } from '../../../readiness/units/provided-paths.ts';
 import { describeUnit, isRunning, type Unit, unitOf } from '../../../readiness/units/unit.ts';
 import type { NodeContext } from '../runner/node-steps.ts';
@@ -119,35 +116,21 @@ export async function namedReaders(host: Host | undefined, sets: readonly PathSe
   return readers;
 }
 
-/** Returns why root must not run the administrator's test. */
-export function refusalOfCheck([file = '', ...args]: readonly string[]): string | undefined {
-  const verdict = judgeProgram({ file, args });
-  return verdict.kind === 'approved' ? verdict.risk : verdict.reason;
-}
-
 /** A host that cannot build a sandbox runs the test directly, because root has chosen it and relies on it. */
 async function runCheck(
   context: NodeContext,
   surveyed: Host | undefined,
   { check: command, checksOnHost }: PathSet,
 ): Promise<ProgramEnd> {
-  const runOnHost = (): Promise<ProgramEnd> => runProgram(command[0]!, command.slice(1), { timeout: checkTimeoutMs });
-  if (checksOnHost) return runOnHost();
+  const job = { command, timeoutMs: checkTimeoutMs };
+  if (checksOnHost) return runTrusted(job);
   // The sandbox omits DRBD's file systems even if the daemon does not name the cluster's mounts.
   const host =
     surveyed ?? (await survey(context).catch(() => ({ directories: context, isOnClusterMount: () => false })));
-  const job: ProgramJob = {
-    kind: 'program',
-    user: root,
-    command,
-    environment: {},
-    workingDirectory: '/',
-    timeoutMs: checkTimeoutMs,
-  };
-  const surroundings = { hasSystemd: false, network: 'host', logs: [] } as const;
-  const end = await runInSandbox<ProgramEnd>(host, surroundings, job, { timeoutMs: checkTimeoutMs + 3000 });
+  const end = await runTrustedInSandbox(host, job);
   if (end.kind === 'done') return end.value;
-  if (end.kind === 'unavailable') return runOnHost();
+  if (end.kind === 'refused') return { kind: 'failed', reason: end.reason };
+  if (end.kind === 'unavailable') return runTrusted(job);
   if (end.kind === 'timeout') return { kind: 'timeout' };
   throw new Obstacle('kept-files-busy', {});
 }
@@ -173,7 +156,7 @@ export async function runTests(
   for (const set of sets) {
     const [program] = set.check;
     if (program === undefined) continue;
-    const error = refusalOfCheck(set.check) ?? errorOf(await runCheck(context, host, set));
+    const error = obstacleToProgram(set.check) ?? errorOf(await runCheck(context, host, set));
     if (error !== undefined) throw new Obstacle(code, { test: program, error, isPrivate: true });
   }
 }

@@ -1,23 +1,15 @@
-/** Finds the users who could become root through a copy, because they can write a file that a unit loads as root. */
-import { closeSync } from 'node:fs';
+/** Finds the users who could become root through a copy or a rehearsal, because they can write a file that a unit loads as root. */
 import { resolve } from 'node:path';
-import { openPath, otherWriter, type Permissions } from '../../../io/files/path-writers.ts';
 import type { PathSet } from '../../../io/kept-files/records.ts';
 import { Obstacle, shownName, walk } from '../../../io/kept-files/walk.ts';
-import { findUserName } from '../../../io/system/users.ts';
 import { configurationOf } from '../../../readiness/servers/configuration.ts';
-import { commandsOf, environmentFilesOf, scriptOf } from '../../../readiness/units/commands.ts';
+import { serverOf } from '../../../readiness/servers/table.ts';
+import { untrustedInput } from '../../../readiness/trusted-run.ts';
+import { commandsOf, environmentOf, environmentPathsOf, scriptOf } from '../../../readiness/units/commands.ts';
 import { locate } from '../../../readiness/units/programs.ts';
+import type { Unit } from '../../../readiness/units/unit.ts';
+import { unitFilesOf } from '../../../readiness/units/unit-files.ts';
 import type { Reader } from './services.ts';
-
-const everyUser = 'ALL';
-
-/** Names the writer as sudoers does. The users of an access control list are not read, and so count as all. */
-function nameOf({ uid, gid, mode }: Permissions): string {
-  if (otherWriter({ uid, gid, mode: 0 }) !== undefined) return findUserName(uid) ?? String(uid);
-  const isGroup = (mode & 0o002) === 0 && otherWriter({ uid, gid, mode }) !== undefined;
-  return isGroup ? `%${findUserName(gid, '/etc/group') ?? gid}` : everyUser;
-}
 
 function entriesIn(path: string): string[] {
   const names: string[] = [];
@@ -25,16 +17,21 @@ function entriesIn(path: string): string[] {
   return names;
 }
 
-function loadedByRoot({ unit, server, paths }: Reader): string[] {
-  const { properties, account, workingDirectory } = unit;
-  const isRoot = account.kind === 'found' && account.user.uid === 0;
-  const programs = ['ExecCondition', 'ExecStartPre', 'ExecStart', 'ExecStartPost', 'ExecReload', 'ExecStop']
-    .flatMap((setting) => commandsOf(properties, setting))
-    .filter(({ isPrivileged }) => isRoot || isPrivileged)
+const runsAsRoot = ({ account }: Unit): boolean => account.kind === 'found' && account.user.uid === 0;
+const acceptedIn = (sets: readonly PathSet[]): string[] => sets.flatMap(({ trustedWriters = [] }) => trustedWriters);
+
+const commandsOfRoot = (unit: Unit): ReturnType<typeof commandsOf> =>
+  ['Condition', 'StartPre', 'Start', 'StartPost', 'Reload', 'Stop', 'StopPost']
+    .flatMap((setting) => commandsOf(unit.properties, `Exec${setting}`))
+    .filter(({ isPrivileged }) => runsAsRoot(unit) || isPrivileged);
+
+function loadedByRoot({ unit, server, paths }: Omit<Reader, 'host'>): string[] {
+  const { properties, workingDirectory } = unit;
+  const programs = commandsOfRoot(unit)
     .flatMap((command) => [locate(unit, command.program), scriptOf(command) ?? []].flat())
     .map((file) => resolve(workingDirectory, file));
-  const own = programs.length > 0 ? [...programs, ...environmentFilesOf(properties).map(({ path }) => path)] : [];
-  if (!isRoot || server?.reader !== undefined) return own;
+  const own = programs.length > 0 ? [...programs, ...environmentPathsOf(properties)] : [];
+  if (!runsAsRoot(unit) || server?.reader !== undefined) return own;
   const { files = [], modules = [], isWhole = false } = server === undefined ? {} : configurationOf(unit, server);
   // Unless the whole configuration is known, the unit may load any of the copied files.
   return [...files, ...modules, ...own, ...(isWhole ? [] : paths.flatMap(entriesIn))];
@@ -42,15 +39,21 @@ function loadedByRoot({ unit, server, paths }: Reader): string[] {
 
 /** A user whom one of the `sets` trusts can become root in any case, and so counts as trusted for all of them. */
 export function requireTrustedWriters(readers: readonly Reader[], sets: readonly PathSet[]): void {
-  const trusted = sets.flatMap(({ trustedWriters = [] }) => trustedWriters);
-  if (trusted.includes(everyUser)) return;
-  for (const reader of readers)
-    for (const file of loadedByRoot(reader)) {
-      const opened = openPath(file);
-      if ('descriptor' in opened) closeSync(opened.descriptor);
-      const writer = opened.writable.map(nameOf).find((name) => !trusted.includes(name));
-      if (writer === undefined) continue;
-      const fields = { unit: reader.unit.name, file, writer, paths: reader.paths.join(' ') };
-      throw new Obstacle('kept-files-writer-gets-root', fields);
-    }
+  for (const reader of readers) {
+    const refusal = untrustedInput({ paths: loadedByRoot(reader), acceptedWriters: acceptedIn(sets) });
+    if (refusal === undefined) continue;
+    const [{ input: file, writer }, unit] = [refusal, reader.unit.name];
+    throw new Obstacle('kept-files-writer-gets-root', { unit, file, writer, paths: reader.paths.join(' ') });
+  }
+}
+
+/** Returns why a rehearsal must not start the unit. */
+export function obstacleToStart(unit: Unit, sets: readonly PathSet[]): string | undefined {
+  const { name, properties } = unit;
+  const [env, cwd] = [environmentOf(properties), runsAsRoot(unit) ? unit.workingDirectory : '/'];
+  const paths = [...unitFilesOf(properties), ...loadedByRoot({ unit, server: serverOf(unit), paths: [] })];
+  const commands = commandsOfRoot(unit).map(({ program, args }) => ({ command: [program, ...args], env, cwd }));
+  const acceptedWriters = acceptedIn(sets);
+  const refusal = [{ paths }, ...commands].map((one) => untrustedInput({ ...one, acceptedWriters })).find(Boolean);
+  return refusal && `${refusal.reason}, which root uses to start ${name}`;
 }

@@ -6,7 +6,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { hasSystemd } from '../../../io/agents/unit-drop-in.ts';
 import { productFile } from '../../../io/system/product-files.ts';
-import { composeOf, unitProgram } from '../../../readiness/containers/compose-file.ts';
+import { composeOf, sourcesRule, unitProgram } from '../../../readiness/containers/compose-file.ts';
 import { ask, type Container, findImage, readProject } from '../../../readiness/containers/engine.ts';
 import { engineHost, stopStrays } from '../../../readiness/containers/strays.ts';
 import { isDockerStopped } from '../../../readiness/containers/workload.ts';
@@ -32,6 +32,7 @@ function unitText({ name, file }: Pick<NewProject, 'name' | 'file'>): string {
   const command = (verb: string): string =>
     [process.execPath, productFile(`dist/bin/${unitProgram}`), verb, name, file].map(escaped).join(' ');
   return `# Written by Pairbeat for the Compose project ${name} in ${file}
+${sourcesRule}
 [Unit]
 Description=Compose project ${name}
 Requires=docker.service

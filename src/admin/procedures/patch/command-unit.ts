@@ -9,8 +9,9 @@ import { makeDirectoryDurably, replaceDurably } from '../../../durable/files.ts'
 import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { setMark } from '../../../io/kept-files/marks.ts';
 import { commandDirectories } from '../../../io/process/command-forms.ts';
-import { judgeProgram } from '../../../io/process/program-trust.ts';
 import { patchUnit as unit } from '../../../protocol/procedures.ts';
+import { obstacleToProgram } from '../../../readiness/trusted-run.ts';
+import { accessError, root } from '../../../readiness/units/account.ts';
 import { daemonUnit, readUnit, runProgram } from '../init/systemd.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 
@@ -58,9 +59,8 @@ const logOf = ({ logDir }: NodeContext): string => join(logDir, 'pairbeat-patch.
 
 function findProgram(node: string, [name = '', ...args]: readonly string[]): Result<string> {
   const file = name.startsWith('/') ? name : commandDirectories.map((folder) => join(folder, name)).find(existsSync);
-  const verdict = file === undefined ? undefined : judgeProgram({ file, args });
-  if (file === undefined || verdict?.kind === 'missing') return failure('patch-program-missing', { node, name });
-  const reason = verdict?.kind === 'approved' ? verdict.risk : verdict?.reason;
+  if (file === undefined || accessError(root, file, 'execute')) return failure('patch-program-missing', { node, name });
+  const reason = obstacleToProgram([file, ...args]);
   return reason === undefined ? success(file) : failure('patch-program-untrusted', { node, name, reason });
 }
 

@@ -14,13 +14,14 @@ import { type Records, readRehearsal, writeRehearsal } from '../../../readiness/
 import type { Performance, Script } from '../../../readiness/rehearsal/script.ts';
 import type { Device } from '../../../readiness/sandbox/order.ts';
 import { runInSandbox, type SandboxEnd } from '../../../readiness/sandbox/sandbox.ts';
+import { obstacleToProgram } from '../../../readiness/trusted-run.ts';
 import { testsIn } from '../../../readiness/user-tests.ts';
 import { isChanging } from '../../drill/plan.ts';
-import { refusalOfCheck, surveyServices } from '../files/services.ts';
+import { surveyServices } from '../files/services.ts';
 import { readModel } from '../rolling/ready.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { runningPair } from '../runner/running-pair.ts';
-import { inStartOrder, type Plan, planRehearsal } from './plan.ts';
+import { inStartOrder, type Plan, planRehearsal, refusalOfStart } from './plan.ts';
 
 export interface Part
   extends Pick<Plan, 'units' | 'addresses' | 'logs' | 'emptied'>,
@@ -81,10 +82,12 @@ async function perform(
     if (!surveyed.ok) return surveyed;
     const { host, cluster } = surveyed.value;
     if (lock === undefined || !isAtRest(cluster)) return success({ kind: 'interrupted' });
+    const reason = await refusalOfStart(host, part.units);
+    if (reason !== undefined) return success({ kind: 'unavailable', reason });
     const others = cluster.resources.filter(({ id }) => !part.units.some(({ resource }) => resource === id));
     const tests = testsIn(join(context.haDir, clientTestsFolder))
       .filter((file) => !others.some(({ id }) => isTestOf(file, id)))
-      .map((file) => ({ file, refusal: refusalOfCheck([file]) }));
+      .map((file) => ({ file, refusal: obstacleToProgram([file]) }));
     const script: Script = { kind: 'rehearsal', ...part, tests, words: [...hostWords(host)] };
     const surroundings = { hasSystemd: true, network: networkOf(host, part.addresses), logs, emptied };
     return success(await runInSandbox<Performance>(host, surroundings, script, { timeoutMs, signal: abort.signal }));

@@ -6,6 +6,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
 import { addressed, isLoopback } from '../../../core/network/client-request.ts';
 import { readStart } from '../../../io/files/file-start.ts';
+import { readSets } from '../../../io/kept-files/records.ts';
 import * as ports from '../../../io/system/listening-ports.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import type { Host, Service } from '../../../readiness/check.ts';
@@ -17,8 +18,9 @@ import { configurationOf } from '../../../readiness/servers/configuration.ts';
 import { serverOf } from '../../../readiness/servers/table.ts';
 import { propertyOf } from '../../../readiness/unit-properties.ts';
 import { isLog, pathsIn } from '../../../readiness/units/provided-paths.ts';
-import { isRunning, unitOf } from '../../../readiness/units/unit.ts';
+import { describeUnit, isRunning, unitOf } from '../../../readiness/units/unit.ts';
 import { listOf, statusOf } from '../../../readiness/units/unit-files.ts';
+import { obstacleToStart } from '../files/writers.ts';
 
 export interface Plan {
   readonly units: readonly ScriptedUnit[];
@@ -79,6 +81,18 @@ async function doubtAbout(service: Service, host: Host, hidden: readonly string[
   return mount && `it uses the file system ${mount}, which a sandbox does not show`;
 }
 
+/** Returns why the resources must not start in a sandbox, in which root can read every secret. */
+export async function refusalOfStart(
+  host: Host,
+  scripted: readonly { resource: string }[],
+): Promise<string | undefined> {
+  const services = host.services.filter(({ id }) => scripted.some(({ resource }) => resource === id));
+  const units = await Promise.all(services.map((one) => unitOf(one, host)));
+  for (const needed of units.flatMap((unit) => [...unit.dependencies.values()]))
+    units.push(await describeUnit(needed, new Map(), host));
+  return units.map((unit) => obstacleToStart(unit, readSets(host.directories))).find(Boolean);
+}
+
 /** `served` are the resources that serve on this host, in the order of their starts. */
 export async function planRehearsal(host: Host, served: readonly ClusterResource[]): Promise<Plan> {
   const { runDir, stateDir } = host.directories;
@@ -104,9 +118,11 @@ export async function planRehearsal(host: Host, served: readonly ClusterResource
       )
     )
       doubts[id] = 'none of its services runs now, as with a timer or an idle socket';
+    const refusal = await refusalOfStart(host, [{ resource: id }]);
     if (!host.services.some((one) => one.id === id)) doubts[id] = 'it is not a systemd unit';
     else if (services.some((one) => engine.test(settingsOf(one, /^(ExecStart|Requires|BindsTo)$/))))
       doubts[id] = 'it runs in a container or a virtual machine';
+    else if (refusal !== undefined) doubts[id] = refusal;
     else
       for (const service of services) {
         const { unit, properties } = service;

@@ -13,6 +13,10 @@ function generalChanges(status: StatusReport): string[] {
       'A managed unit and its containers are stopped where the cluster does not run them, unless you have turned the unit guard off. needrestart no longer restarts such a unit.',
     ],
     [
+      status.unitGuard?.units.length,
+      'Checks and rehearsals no longer run a program as root if another user can change it.',
+    ],
+    [
       status.fencing,
       'A fence agent is used only after it has reported the running peer as on. A fencing starts no guest that was off, and a takeover waits while a hypervisor reports a lock or saved memory.',
     ],

@@ -6,10 +6,10 @@ import { isWithin } from '../../../core/kept-files/entries.ts';
 import { restrictionsIn } from '../../../core/volume/settings.ts';
 import { makeDirectoryDurably, removeEmptyDirectoryDurably, renameDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
-import { foreignParent } from '../../../io/files/path-writers.ts';
 import { namesIn, orElse, textAt } from '../../../io/health/kernel-files.ts';
 import { mountOf, parseMounts } from '../../../io/health/volumes.ts';
 import { isSandboxed } from '../../../io/process/sandboxed.ts';
+import { untrustedInput } from '../../../readiness/trusted-run.ts';
 import { runEach, runProgram } from '../init/systemd.ts';
 
 export interface Content {
@@ -30,7 +30,7 @@ function obstacleAt(directory: string): string | undefined {
   const existing = isListed ? directory : parents[0]!;
   if (!existsSync(existing) || !lstatSync(realpathSync(existing)).isDirectory()) return `${existing} is not a folder`;
   if (realpathSync(existing) !== existing) return `${existing} leads through a link to ${realpathSync(existing)}`;
-  const foreign = foreignParent(directory);
+  const foreign = untrustedInput({ paths: [dirname(directory)] })?.path;
   if (foreign !== undefined) return `a user other than root can change ${foreign}, and could redirect the mount`;
   const mount = parseMounts(readFileSync('/proc/self/mountinfo', 'utf8')).find(({ path }) => isWithin(directory, path));
   return mount && `${mount.source} is mounted at ${mount.path}`;

@@ -1,10 +1,10 @@
-import { chmodSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { chmodSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { CheckContext } from '../../../../src/readiness/check.ts';
 import { containersCheck, imagesCheck } from '../../../../src/readiness/containers/check.ts';
-import { untrustedPath } from '../../../../src/readiness/containers/compose-file.ts';
-import { projectOfRun } from '../../../../src/readiness/containers/workload.ts';
+import { projectOfRun } from '../../../../src/readiness/containers/claims.ts';
+import { programEnvironment } from '../../../../src/readiness/program.ts';
 import { parseProperties, type showUnits } from '../../../../src/readiness/unit-properties.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { contextOf, put, said, serviceOf } from '../units/fixture.ts';
@@ -25,12 +25,13 @@ interface Scene {
 
 function host(scene: Scene, more: Partial<CheckContext> = {}) {
   const { web = {}, containers = [], image = 'sha256:aaaa 5000 2026-01-01 [sha256:1]', isActive = false } = scene;
-  const folder = temporaryDirectory(0o777);
+  const folder = temporaryDirectory(0o755);
+  const calls = put(join(temporaryDirectory(0o755), 'calls'), '', 0o666);
   put(join(folder, 'config'), JSON.stringify({ name: 'wiki', services: { web: { image: 'wiki:1', ...web } } }));
   put(join(folder, 'ps'), containers.map(idOf).join('\n'));
   put(join(folder, 'inspect'), inspected(containers));
   const script = `#!/bin/sh
-echo "$(id -u) $PWD $TAG $*" >>${folder}/calls
+echo "$(id -u) $PWD $TAG $*" >>$CALLS
 case "$*" in
   *config*) ${scene.isBroken ? 'echo "no configuration file provided" >&2; exit 14' : `cat ${folder}/config`};;
   ps*) cat ${folder}/ps;;
@@ -39,8 +40,14 @@ case "$*" in
 esac`;
   for (const name of ['docker', 'podman']) put(join(folder, name), script, 0o755);
   const state = `ActiveState=${isActive ? 'active' : 'inactive'}`;
-  const start = `ExecStart=${folder}/${scene.command ?? 'docker compose up -d'}`;
-  const lines = [start, state, `WorkingDirectory=${folder}`, ...(scene.lines ?? [])];
+  const start = `ExecStart=${folder}/${(scene.command ?? 'docker compose up -d').replaceAll('~', folder)}`;
+  const lines = [
+    start,
+    state,
+    `WorkingDirectory=${folder}`,
+    `Environment=CALLS=${calls}`,
+    ...(scene.lines ?? []).map((line) => line.replaceAll('~', folder)),
+  ];
   const context = contextOf([], { services: [{ ...serviceOf(...lines), isActive }], ...more });
   const show: typeof showUnits = async ([unit]) => [
     parseProperties(
@@ -53,7 +60,7 @@ esac`;
     folder,
     containers: async () => containersCheck(show).run(context),
     images: async () => imagesCheck(show).run(context),
-    calls: () => (existsSync(join(folder, 'calls')) ? readFileSync(join(folder, 'calls'), 'utf8') : ''),
+    calls: () => readFileSync(calls, 'utf8'),
   };
 }
 
@@ -114,6 +121,56 @@ describe('the containers of a unit', () => {
   });
 });
 
+describe('a unit with an input that another user can change', () => {
+  /** The host's own docker and podman have the container `wiki-web-1`. */
+  function installEngine(): void {
+    const { folder } = host({ containers: [{ service: 'web' }] });
+    for (const name of ['docker', 'podman'])
+      put(join(folder, 'bin', name), `#!/bin/sh\nCALLS=/dev/null exec ${folder}/docker "$@"`, 0o755);
+    const { PATH } = programEnvironment;
+    programEnvironment['PATH'] = `${folder}/bin:${PATH}`;
+    onTestFinished(() => void Object.assign(programEnvironment, { PATH }));
+  }
+
+  it.each<[string, Scene, Record<string, string>?]>([
+    ['docker', {}],
+    ['.', {}],
+    ['.env', {}],
+    ['compose.override.yaml', {}],
+    ['sub/shop.yaml', { command: 'docker compose -f sub/shop.yaml up' }],
+    ['sub/.env', { command: 'docker compose --file=sub/shop.yaml up' }],
+    ['sub/variables', { command: 'docker compose --env-file sub/variables up' }],
+    ['sub/deep.yaml', {}, { 'compose.yaml': 'include: [sub/a.yaml]', 'sub/a.yaml': 'include:\n - deep.yaml' }],
+    ['sub/variables', { lines: ['EnvironmentFiles=~/sub/variables (ignore_errors=no)'] }],
+    ['sub/a.env', { lines: ['EnvironmentFiles=~/sub/*.env (ignore_errors=yes)'] }],
+    ['sub/a.conf', { lines: ['DropInPaths=~/sub/a.conf'] }],
+    ['sub/a.so', { lines: ['Environment=LD_PRELOAD=~/sub/a.so'] }],
+    ['sub/git', { lines: ['Environment=PATH=~/sub:/usr/bin:/bin'] }],
+    ['sub/.docker/cli-plugins/docker-compose', { lines: ['Environment=HOME=~/sub'] }],
+    ['sub/config.json', { lines: ['Environment=DOCKER_CONFIG=~/sub'] }],
+    ['sub/cli-plugins/docker-compose', { command: 'docker --config ~/sub compose up' }],
+    ['sub/crun', { command: 'podman --runtime=~/sub/crun run --name shop shop:1' }],
+    ['sub/sh', {}, { docker: '#!~/sub/sh\n' }],
+    ['sub/real', {}, { docker: '#!/bin/sh\necho >>$CALLS; "$(dirname "$0")/sub/real"' }],
+  ])('has no program run for it: %s, %j', async (name, scene, files = {}) => {
+    installEngine();
+    const one = host(scene);
+    const path = join(one.folder, name);
+    for (const [file, text] of Object.entries(files)) put(join(one.folder, file), text.replace('~', one.folder), 0o755);
+    chmodSync(/^(\.|docker)$/.test(name) ? path : put(path, ''), 0o777);
+    expect(said(await one.containers()) + said(await one.images())).toContain(`other users can change ${path}.`);
+    expect(one.calls()).toBe('');
+  });
+
+  it("still has its containers found, by the host's own program", async () => {
+    installEngine();
+    const one = host({ command: 'docker run --name wiki-web-1 wiki:1' });
+    chmodSync(one.folder, 0o777);
+    expect(said(await one.containers())).toMatch(/second copy. Run: docker stop wiki-web-1$/);
+    expect(one.calls()).toBe('');
+  });
+});
+
 describe('the images of a unit', () => {
   it.each([
     [{ web: { pull_policy: 'never' } }, 'blocker'],
@@ -139,23 +196,4 @@ describe('the images of a unit', () => {
     expect(projectOfRun(args)).toMatchObject({ name: 'shop', services: [{ image: 'shop:1', policy: 'always' }] });
     expect(projectOfRun(['--rootfs', '/srv/root', 'sh'])).toBeUndefined();
   });
-});
-
-it('trusts no project that another user can change or add a file to', () => {
-  const file = put(join(temporaryDirectory(), 'compose.yaml'), '');
-  expect(untrustedPath(file)).toBeUndefined();
-  const variables = put(join(dirname(file), '.env'), '', 0o666);
-  expect(untrustedPath(file)).toBe(variables);
-  chmodSync(variables, 0o664);
-  expect(untrustedPath(file)).toBe(variables);
-  chmodSync(dirname(file), 0o1777);
-  expect(untrustedPath(file)).toBe(dirname(file));
-});
-
-it('trusts no link whose missing target another user can create', () => {
-  const [file, other] = [put(join(temporaryDirectory(), 'compose.yaml'), ''), temporaryDirectory()];
-  symlinkSync(join(other, 'missing.yaml'), join(dirname(file), 'compose.override.yaml'));
-  expect(untrustedPath(file)).toBeUndefined();
-  chmodSync(other, 0o1777);
-  expect(untrustedPath(file)).toBe(other);
 });

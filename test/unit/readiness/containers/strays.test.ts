@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { chmodSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { setMarker } from '../../../../src/io/agents/start-markers.ts';
@@ -155,4 +155,35 @@ it.each([
   const { host, root, events, held } = hostWith([...lines, start('/usr/bin/docker start shop')]);
   setMarker(root, 'shop.service', hasMarker);
   expect([await stopStrays(host), await held(), events.calls]).toEqual([[], [], []]);
+});
+
+describe('a user who can change the settings of a unit', () => {
+  const compose = ['WorkingDirectory=~/wiki', 'ExecStart=/usr/bin/docker compose up'];
+
+  it("cannot have a foreign project stopped by taking its name, and still has the unit's own stopped", async () => {
+    const { host, root } = hostWith(compose);
+    chmodSync(join(root, 'wiki/compose.yaml'), 0o666);
+    expect(await stopStrays(host)).toEqual(['mail', 'web']);
+    put(join(root, 'wiki/compose.yaml'), 'name: blog\nservices:\n  web: {}\n', 0o666);
+    expect(await stopStrays(host)).not.toContain('named');
+  });
+
+  it('cannot have a foreign project stopped by a link to its file', async () => {
+    const { host, root } = hostWith(compose);
+    chmodSync(join(root, 'wiki'), 0o777);
+    rmSync(join(root, 'wiki/compose.yaml'));
+    symlinkSync(join(root, 'site/compose.yaml'), join(root, 'wiki/compose.yaml'));
+    expect(await stopStrays(host)).not.toContain('named');
+  });
+
+  it('cannot name a container in a variable', async () => {
+    const { host, root } = hostWith([
+      'EnvironmentFiles=~/env (ignore_errors=no)',
+      'ExecStart=/usr/bin/docker start $NAME',
+    ]);
+    const file = put(join(root, 'env'), 'NAME=shop2');
+    expect(await stopStrays(host)).toEqual(['shop2']);
+    chmodSync(file, 0o666);
+    expect(await stopStrays(host)).toEqual([]);
+  });
 });

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { obstacleToStart } from '../../../../src/admin/procedures/files/writers.ts';
 import { readStart } from '../../../../src/io/files/file-start.ts';
 import { readPlainFile } from '../../../../src/io/files/plain-file.ts';
 import { itemsOf } from '../../../../src/readiness/compare/items.ts';
@@ -124,5 +125,32 @@ describe('a path that another user has chosen', () => {
     fs.chmodSync(program, mode);
     expect(said(await unitsCheck.run(contextOf([`ExecStart=${program}`])))).toMatch(/^blocker.*libq.so.6/);
     expect(seen.loaderUids).not.toContain(0);
+  });
+
+  it('is given to the dynamic loader as that user, and not as root in a sandbox', async () => {
+    const program = `${home}/app`;
+    fs.writeFileSync(program, fs.readFileSync('/bin/true', 'latin1').replace('libc.so.6', 'libq.so.6'), 'latin1');
+    fs.chmodSync(program, 0o700);
+    giveHome();
+    const context = contextOf([`ExecStart=${program}`]);
+    expect(said(await unitsCheck.run(context))).toMatch(/^blocker.*libq.so.6/);
+    expect(fs.readdirSync(context.directories.runDir)).toEqual([]);
+  });
+
+  it.each([
+    [['ExecStart=~/app'], true],
+    [['ExecStart=/bin/sh -c ~/app'], true],
+    [['ExecStart=/bin/true', 'WorkingDirectory=~'], true],
+    [['ExecStart=/bin/true', 'Environment=LD_PRELOAD=~/app'], true],
+    [['User=daemon', 'ExecStart=/bin/true', 'ExecStopPost=+~/app'], true],
+    [['User=nobody', 'ExecStart=/bin/true', 'DropInPaths=~/app'], true],
+    [['User=daemon', 'ExecStart=~/app', 'WorkingDirectory=~'], false],
+  ])('keeps a rehearsal from starting %j, unless root trusts the user: %s', async (lines, isRefused) => {
+    put(`${home}/app`, '#!/bin/sh\n', 0o755);
+    giveHome();
+    const context = contextOf(lines.map((line) => line.replace('~', home)));
+    const unit = await unitOf(context.services[0]!, context);
+    expect(obstacleToStart(unit, [])?.startsWith(`the user nobody can change ${home}`) ?? false).toBe(isRefused);
+    expect(obstacleToStart(unit, [{ paths: [], check: [], reload: [], trustedWriters: ['nobody'] }])).toBeUndefined();
   });
 });

@@ -75,6 +75,22 @@ describe("a server's configuration test", () => {
     expect(await check()).toMatchObject({ findings: [], checked: [{ what: 'apachectl -t (incomplete)' }] });
   });
 
+  it.each([
+    ['module', 'LoadModule a ~/open/a', ''],
+    ['library', '', 'Environment=LD_PRELOAD=~/open/a'],
+    ['drop-in', '', 'DropInPaths=~/open/a'],
+    ['working directory', '', 'WorkingDirectory=~/open'],
+    ['file, also for another user than root', 'Include ~/open/a', 'User=nobody'],
+  ])('does not run if another user can replace its %s', async (_name, text, line) => {
+    needs(otherUsers);
+    install('exit 1');
+    put(`${folder}/main.conf`, text.replace('~', folder));
+    put(`${folder}/open/a`, '');
+    expect((await check([line.replace('~', folder)])).findings).toHaveLength(1);
+    chmodSync(`${folder}/open`, 0o777);
+    expect((await check([line.replace('~', folder)])).findings).toHaveLength(0);
+  });
+
   it('examines the writers of every included file, and does not run as root if there are too many', async () => {
     needs(otherUsers);
     install('exit 1');
