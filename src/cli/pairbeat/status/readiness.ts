@@ -48,7 +48,7 @@ export function addReadiness(program: Command, session: Session): void {
     .addOption(new Option('--undo', 'with accept: report the differences again').conflicts('always'))
     .option('--no-rehearsal', 'do not rehearse the takeover first, although the pair does so by itself')
     .option('--judge-data', 'has no effect, because data that would stay behind always counts')
-    .description('check now whether each node could serve, and compare the hosts; this changes nothing')
+    .description('check now whether each node could serve, compare the hosts, and stop stray containers')
     .addHelpText(
       'after',
       examplesText(['readiness', 'readiness accept /etc/nginx/nginx.conf', 'readiness accept --always work_mem']),
