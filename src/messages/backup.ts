@@ -24,6 +24,11 @@ export const backupMessages = {
     what: '{file} is damaged, or is not a file of "pairbeat backup".',
     advice: 'Use another backup. For an archive of /etc/ha.d, see docs/operate/backup-and-restore.md.',
   },
+  'restore-file-untrusted': {
+    what: '{file} is not restored, because {reason}.',
+    meaning: 'A changed backup would give its author root on both hosts.',
+    advice: 'If you trust the file, copy it with "install -m 600 {file} /root/pairbeat.backup", and restore that copy.',
+  },
   'restore-file-newer': {
     what: '{file} is from Pairbeat {release}, but this host has {version}.',
     advice: 'Install that release or a later one on both hosts, and repeat the command.',

@@ -227,6 +227,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'replace-login-failed': 'unavailable',
   'backup-files-invalid': 'configuration',
   'restore-file-unusable': 'bad-data',
+  'restore-file-untrusted': 'unsafe',
   'restore-file-newer': 'bad-data',
   'restore-login-failed': 'unavailable',
   'restore-configured': 'exists',

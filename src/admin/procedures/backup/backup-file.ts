@@ -1,5 +1,6 @@
 /** The file of `pairbeat backup`, which is JSON compressed with gzip. */
-import { lstatSync, realpathSync } from 'node:fs';
+import { existsSync, lstatSync, realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -9,6 +10,7 @@ import { createDurably, removeDurably, renameDurably } from '../../../durable/fi
 import { readPlainFile } from '../../../io/files/plain-file.ts';
 import { withTrustedPath } from '../../../io/files/trusted-path.ts';
 import { digestOf } from '../../../io/kept-files/walk.ts';
+import { untrustedInput } from '../../../readiness/trusted-run.ts';
 import type { Needs } from '../replace/needs.ts';
 import type { Both } from '../runner/running-pair.ts';
 import { type Image, savedTree, serverUnits } from './image.ts';
@@ -109,7 +111,16 @@ function isWhole(saved: Image): boolean {
   );
 }
 
+/** A backup chooses the key and the hooks. If no other user can change any step of its path, none can exchange it after the check. */
 export function readBackup(file: string): Result<Backup> {
+  const reason = untrustedInput({ paths: [resolve(file)] })?.reason;
+  if (reason === undefined) return decodeBackup(file);
+  return existsSync(file)
+    ? failure('restore-file-untrusted', { file, reason })
+    : failure('file-not-readable', { path: file, error: 'ENOENT' });
+}
+
+function decodeBackup(file: string): Result<Backup> {
   let json: string;
   try {
     json = expanded(readPlainFile(realpathSync(file), bytesMax)!);
@@ -128,7 +139,8 @@ export function readBackup(file: string): Result<Backup> {
 
 /** Returns the time of a backup that has both hosts, unless another user could have written it. */
 export function completeSince(file: string): string | undefined {
-  const backup = lstatSync(file, { throwIfNoEntry: false })?.uid === process.geteuid?.() ? readBackup(file) : undefined;
+  const backup =
+    lstatSync(file, { throwIfNoEntry: false })?.uid === process.geteuid?.() ? decodeBackup(file) : undefined;
   return backup?.ok && backup.value.images.length === 2 ? backup.value.time : undefined;
 }
 

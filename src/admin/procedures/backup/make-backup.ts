@@ -121,7 +121,7 @@ export async function makeBackup(
   if (task.ok && task.value) warn({ code: 'backup-during-task', fields: { task: task.value.task } });
   const saved = backup.images.map((image) => image!.node);
   const lines = [
-    `${file} has the configuration of ${saved.join(' and ')}, with the keys and passwords. Keep it on another machine.`,
+    `${file} has the configuration of ${saved.join(' and ')}, with the cluster key and all passwords. It is not encrypted, and whoever reads it can become root on both hosts. Keep an encrypted copy on another machine (docs/operate/backup-and-restore.md).`,
     ...(isCrm ? [] : [`In haresources mode, ${describe(lack).what.replace(/^T/, 't')} ${describe(lack).meaning}`]),
     `It lacks the units, settings and data of your services${Object.keys(backup.copied).length > 0 ? `, also the content of ${Object.keys(backup.copied).join(', ')}` : ''}.`,
   ];

@@ -243,6 +243,23 @@ it.each<[string, (bytes: Buffer) => Buffer, string?]>([
   expect(codeOf(readBackup(file))).toBe(code);
 });
 
+it.each([
+  [0o666, 0o755, 'restore-file-untrusted'],
+  [0o600, 0o777, 'restore-file-untrusted'],
+  [0o600, 0o1777, undefined],
+])(
+  'reads a file of mode %o in a folder of mode %o only if no other user can change it',
+  async (mode, folderMode, code) => {
+    const folder = temporaryDirectory(folderMode);
+    const [file, link] = [join(folder, 'backup'), join(temporaryDirectory(), 'link')];
+    fs.copyFileSync((await savedHost()).file, file);
+    fs.chmodSync(file, mode);
+    fs.symlinkSync(file, link);
+    for (const read of [readBackup(file), readBackup(link)]) expect(read.ok ? undefined : read.problem.code).toBe(code);
+    expect(codeOf(readBackup(join(folder, 'absent')))).toBe('file-not-readable');
+  },
+);
+
 it.runIf(process.getuid?.() === 0)(
   "writes through no other user's link, and gives no backup to that user",
   async () => {
@@ -268,7 +285,7 @@ const notNeeded: Readonly<Record<string, string>> = {
   'records of the data and the files of the old hosts': 'record.json files state.json undo.json',
   'made anew, or saved from its source': 'crm fencing fifo reserve',
   'in another directory': `package.json files.json web-firewall.json daemon.json status.json trouble.json contact-probe.json
-    heartbeat-verdicts.json host-calls.json host-lease.json host-services.json listener.json hostconfig.json`,
+    heartbeat-verdicts.json host-calls.json host-lease.json host-services.json listener.json hostconfig.json config.json`,
 };
 
 it('saves each stored file, unless it is listed as not needed', () => {
