@@ -43,7 +43,8 @@ export interface Refusal {
 }
 
 const searchPaths = /^(|LD_LIBRARY_|GCONV_|CLASS|PYTHON|NODE_)PATH$|^(PERL5|RUBY)LIB$/;
-const codeVariables = /^(LD_|GIT_|XDG_CONFIG|COMPOSE_.*FILE)|^(|PYTHON|JAVA_)HOME$|CONF|^(BASH_)?ENV$|_OPTIONS$/;
+const codeVariables =
+  /^(LD_|GIT_|XDG_CONFIG|COMPOSE_.*FILE)|^(|PYTHON|JAVA_)HOME$|CONF|^(BASH_)?ENV$|_(OPTIONS|ENVVARS|HTTPD)$/;
 const rowsOf = (file: string): string[][] =>
   textOf(file)
     .split('\n')

@@ -22,7 +22,8 @@ export interface Configuration {
 const filesMax = 4096;
 const bytesMax = 32 << 20;
 const include = /(?:^|[;{}])[ \t]*(?:include(?:optional|-toplevel)?:?[ \t]+|conf-(?:file|dir)=)["']?([^\s"';,]+)/gim;
-const loadedCode = /\b(?:load_module|LoadModule[ \t]+\w+|LoadFile|lua-load)[ \t]+["']?((?:\/|\$\{)[^\s"';]+)/gi;
+const loadedCode =
+  /\b(?:load_module|LoadModule[ \t]+\w+|LoadFile|lua-load[\w-]*|perl_?(?:Config)?require|init_by_lua_file|conf-script)[ \t=]+["']?((?:\/|\$\{)[^\s"';]+)/gi;
 const read = new WeakMap<Unit, Configuration>();
 
 export function configurationOf(unit: Unit, server: Server): Configuration {

@@ -77,6 +77,7 @@ describe("a server's configuration test", () => {
 
   it.each([
     ['module', 'LoadModule a ~/open/a', ''],
+    ['script', 'PerlRequire ~/open/a', ''],
     ['library', '', 'Environment=LD_PRELOAD=~/open/a'],
     ['drop-in', '', 'DropInPaths=~/open/a'],
     ['working directory', '', 'WorkingDirectory=~/open'],
