@@ -22,7 +22,7 @@ const passphraseVariable: string = 'PAIRBEAT_SIGNING_PASSPHRASE';
 const advice: string = 'docs/internals/release.md shows how to create and store a key.';
 const yearMs: number = 365 * 86_400_000;
 
-/** Removes the secret from the environment, so that the programs of the build do not inherit it. */
+/** Removes the secret from the environment, so that the packaging tools do not inherit it. */
 export function takeSecret(environment: NodeJS.ProcessEnv): Secret {
   const { [variable]: pasted = '', [passphraseVariable]: passphrase = '' } = environment;
   delete environment[variable];

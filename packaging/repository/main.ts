@@ -1,7 +1,4 @@
-/**
- * `npm run release`: builds and signs everything that is published for a tag. It uploads nothing. Each folder of the
- * result holds the files of one GitHub release. See docs/internals/release.md.
- */
+/** `npm run release`: builds the packages of a tag, which sign.ts then signs. See docs/internals/release.md. */
 import { cpSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
@@ -11,19 +8,16 @@ import { runtimeLicenses } from '../runtime/licenses.ts';
 import { readRuntime } from '../runtime/runtime.ts';
 import { BuildError, filesBelow, hasProgram, pack, root, run } from '../tools.ts';
 import { releaseAddress } from './address.ts';
-import { writeIndexes } from './indexes.ts';
-import { takeSecret, withKey } from './key.ts';
 import { checkTag } from './tag.ts';
 
-const tools: readonly string[] = [...debianTools, ...'git gpg apt-ftparchive rpmbuild rpmsign createrepo_c'.split(' ')];
-const debianPackages: string = 'git dpkg-dev debhelper apt-utils gpg gpg-agent rpm createrepo-c';
-const output: string = join(root, 'release/upload');
+const tools: readonly string[] = [...debianTools, 'git', 'rpmbuild'];
+const debianPackages: string = 'git dpkg-dev debhelper rpm';
+const output: string = join(root, 'release/packages');
 
 const command: Command = new Command('npm run release --')
-  .description('Builds the packages of both architectures, with checksums and signed indexes for apt and dnf.')
+  .description('Builds the packages of both architectures. It does not sign them.')
   .argument('<TAG>', 'the tag of this commit, such as v1.3.0')
   .argument('<NODE...>', 'two folders, with the same version of Node.js for x86-64 and for arm64')
-  .addHelpText('after', '\nPAIRBEAT_SIGNING_KEY holds the secret key, and PAIRBEAT_SIGNING_PASSPHRASE its passphrase.')
   .showHelpAfterError();
 
 try {
@@ -38,29 +32,26 @@ try {
 }
 
 function release(tag: string, nodes: readonly string[]): void {
-  const secret = takeSecret(process.env);
+  if (process.env['PAIRBEAT_SIGNING_KEY'])
+    throw new BuildError("The build's dependencies can read PAIRBEAT_SIGNING_KEY. Set it only for sign.ts.");
   const missing = tools.filter((tool) => !hasProgram(tool));
   if (missing.length > 0)
     throw new BuildError(
       `A release needs ${missing.join(', ')}. On Debian, as root: apt-get install ${debianPackages}`,
     );
-  const address = releaseAddress(root, process.env);
+  releaseAddress(root, process.env);
   checkTag(root, tag);
   if (existsSync(output)) throw new BuildError(`${output} exists from an earlier run. Remove it first.`);
-  // A bad key must fail before the long build, but the key is not kept on the disk during it.
-  const fingerprint = withKey(secret, (key) => key.fingerprint);
   checkRuntimes(nodes);
   process.umask(0o022);
   const work = mkdtempSync(join(tmpdir(), 'pairbeat-release-'));
   try {
-    const download = join(work, 'download');
-    buildPackages(nodes, work, join(download, tag));
-    withKey(secret, (key) => writeIndexes(download, tag, address, key));
-    cpSync(download, output, { recursive: true });
+    buildPackages(nodes, work, join(work, 'packages'));
+    cpSync(join(work, 'packages'), output, { recursive: true });
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
-  console.log(`\nSigned with the key ${fingerprint}, and written to ${output}:`);
+  console.log(`\nWritten to ${output}:`);
   for (const file of filesBelow(output)) console.log(`  ${file.slice(1)}`);
 }
 

@@ -19,7 +19,7 @@ import { clientAddress } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
 import { codeOf } from '../recipes/page.ts';
-import { address, prepareCheckout, runRelease, server, tag, version } from './checkout.ts';
+import { address, prepareCheckout, runRelease, runSigning, server, tag, version } from './checkout.ts';
 import { createKey, leakedLines } from './keys.ts';
 import { type ReleaseServer, serveReleases } from './release-server.ts';
 
@@ -45,7 +45,9 @@ function buildRelease(): void {
   mkdirSync(checkout, { recursive: true });
   prepareCheckout(checkout);
   console.error('Building the release (npm run release).');
-  const { status, stdout, stderr } = runRelease(checkout, [tag, ...nodes], {
+  const built = runRelease(checkout, [tag, ...nodes], {});
+  assert.equal(built.status, 0, built.stderr);
+  const { status, stdout, stderr } = runSigning(checkout, {
     PAIRBEAT_SIGNING_KEY: key.replaceAll('\n', '\r\n'),
     PAIRBEAT_SIGNING_PASSPHRASE: `${passphrase}\r\n`,
   });

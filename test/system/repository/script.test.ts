@@ -1,6 +1,6 @@
 /** The parts of a release that need gpg, the packaging tools or actionlint, but no build and no host. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { takeSecret, withKey } from '../../../packaging/repository/key.ts';
@@ -8,7 +8,7 @@ import { template, write } from '../../../packaging/tools.ts';
 import { projectRoot } from '../../support/project-root.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { cache, createOnce } from '../hosts/cache.ts';
-import { git, prepareCheckout, runRelease, tag } from './checkout.ts';
+import { git, prepareCheckout, runRelease, runSigning, tag } from './checkout.ts';
 import { createKey, type KeyPlan, leakedLines } from './keys.ts';
 
 let key: string;
@@ -58,7 +58,8 @@ describe('npm run release', () => {
   function refusal(text: string, ...nodes: string[]): string {
     const temporary = temporaryDirectory();
     const variables = { PAIRBEAT_SIGNING_KEY: text, TMPDIR: temporary };
-    const { status, stdout, stderr } = runRelease(checkout, [tag, ...nodes], variables);
+    const { status, stdout, stderr } =
+      nodes.length > 0 ? runRelease(checkout, [tag, ...nodes], variables) : runSigning(checkout, variables);
     expect(status).toBe(1);
     expect(leakedLines(key, stdout + stderr)).toEqual([]);
     expect(git(checkout, 'status', '--porcelain', '--ignored')).toBe('!! node_modules\n');
@@ -70,12 +71,38 @@ describe('npm run release', () => {
     ['its line breaks', (text: string): string => text.replaceAll('\n', ' ')],
     ['its end', (text: string): string => text.slice(0, 1000)],
   ])('refuses a key that has lost %s, prints none of it, and changes nothing', (_name, damage) => {
-    expect(refusal(damage(key), 'x64', 'arm64')).toMatch(/^npm run release: gpg cannot read PAIRBEAT_SIGNING_KEY/);
+    expect(refusal(damage(key))).toMatch(/^sign.ts: gpg cannot read PAIRBEAT_SIGNING_KEY/);
   });
 
   it('refuses two folders of one architecture, and changes nothing', () => {
     const folder = dirname(process.execPath);
-    expect(refusal(key, folder, folder)).toContain('Name one for x64 and one for arm64');
+    expect(refusal('', folder, folder)).toContain('Name one for x64 and one for arm64');
+  });
+
+  it('builds nothing while the key is in its environment', () => {
+    expect(refusal(key, 'x64', 'arm64')).toContain('Set it only for sign.ts');
+  });
+
+  it('is followed by a signing that needs no npm package, and refuses a link among the packages', () => {
+    const bare = temporaryDirectory();
+    cpSync(checkout, bare, { recursive: true, filter: (path) => !path.endsWith('node_modules') });
+    const packages = join(bare, 'release/packages');
+    write(
+      join(bare, 'release/deb/DEBIAN/control'),
+      'Package: pairbeat\nVersion: 1\nArchitecture: all\nDescription: x\n',
+    );
+    write(
+      join(bare, 'release/spec'),
+      'Name: pairbeat\nVersion: 1\nRelease: 1\nSummary: x\nLicense: MIT\n%description\n%files\n',
+    );
+    const macros = [`_topdir ${bare}/release/rpm`, `_rpmdir ${packages}`, '_build_name_fmt pairbeat.rpm'];
+    execFileSync('rpmbuild', ['--quiet', ...macros.flatMap((one) => ['-D', one]), '-bb', join(bare, 'release/spec')]);
+    execFileSync('dpkg-deb', ['--build', join(bare, 'release/deb'), join(packages, 'pairbeat.deb')], { stdio: 'pipe' });
+    symlinkSync('/etc/hostname', join(packages, 'link'));
+    expect(runSigning(bare, { PAIRBEAT_SIGNING_KEY: key }).stderr).toContain('"link" in');
+    rmSync(join(packages, 'link'));
+    expect(runSigning(bare, { PAIRBEAT_SIGNING_KEY: key }).stdout).toContain('Signed with the key');
+    expect(readFileSync(join(bare, 'release/upload', tag, 'InRelease'), 'utf8')).toContain('BEGIN PGP SIGNATURE');
   });
 });
 
@@ -91,10 +118,13 @@ describe('fetch-node.sh', () => {
       execFileSync('tar', ['-czf', archiveOf(arch), arch], { cwd: folder });
     }
     const sums = execFileSync('sha256sum', ['x64', 'arm64'].map(archiveOf), { cwd: folder });
-    write(join(folder, 'SHASUMS256.txt'), sums);
+    write(join(mirror, 'node-checksums'), sums);
+    for (const name of ['fetch-node.sh', 'node-version'])
+      cpSync(join(projectRoot, 'packaging/repository', name), join(mirror, name));
     change(folder);
+    write(join(folder, 'SHASUMS256.txt'), execFileSync('sha256sum', ['x64', 'arm64'].map(archiveOf), { cwd: folder }));
     const target = join(mirror, 'target');
-    const script = join(projectRoot, 'packaging/repository/fetch-node.sh');
+    const script = join(mirror, 'fetch-node.sh');
     return { ...spawnSync(script, [target, `file://${mirror}`], { encoding: 'utf8' }), target };
   }
 
@@ -104,7 +134,12 @@ describe('fetch-node.sh', () => {
     for (const arch of ['x64', 'arm64']) expect(readFileSync(join(target, arch, 'bin/node'), 'utf8')).toBe(arch);
   });
 
-  it.each([archiveOf('arm64'), 'SHASUMS256.txt'])('unpacks nothing if %s has changed', (name) => {
+  it('has a stored checksum for each archive', () => {
+    const names = template('repository/node-checksums').match(/(?<=^[\da-f]{64} {2}).*/gm);
+    expect(names).toEqual(['arm64', 'x64'].map(archiveOf));
+  });
+
+  it.each(['x64', 'arm64'].map(archiveOf))("unpacks nothing if %s has changed, with the server's list", (name) => {
     const { status, stderr, target } = fetchAfter((folder) => writeFileSync(join(folder, name), ''));
     expect([status, existsSync(target)]).toEqual([1, false]);
     expect(stderr).toContain('does not match');
@@ -130,6 +165,24 @@ describe('the workflows', () => {
     const planted = join(temporaryDirectory(), 'planted.yml');
     write(planted, readFileSync(join(folder, 'release.yml'), 'utf8').replace('-- "$TAG"', '-- $TAG'));
     expect(lint(planted)).toContain('SC2086');
+  });
+
+  it('name each action by its commit', () => {
+    const actions = files.flatMap((file) => readFileSync(file, 'utf8').match(/(?<=uses: )\S+/g) ?? []);
+    expect(actions).not.toEqual([]);
+    expect(actions.filter((action) => !/@[\da-f]{40}$/.test(action))).toEqual([]);
+  });
+
+  it('give the key only to a job that has a protected environment and runs no npm', () => {
+    const jobs = files.flatMap((file) =>
+      readFileSync(file, 'utf8')
+        .replace(/#.*/g, '')
+        .split(/^ {2}(?=[\w-]+:$)/m),
+    );
+    const [job = '', ...others] = jobs.filter((text) => text.includes('secrets.'));
+    expect(others).toEqual([]);
+    expect(job).toContain('environment: release');
+    expect(job).not.toMatch(/\bnp[mx]\b|setup-node/);
   });
 
   it('use expressions only as the values of variables, so that no tag becomes part of a command', () => {
