@@ -25,9 +25,15 @@ import type { FenceRun } from './fence-run.ts';
 
 type NamedParameters = Readonly<Record<string, string>>;
 
+const snmpClients: Readonly<Record<string, NamedParameters>> = { 'external/rackpdu': { snmpset: '', snmpwalk: '' } };
+
+/** By default, this script passes the password to ipmitool as an argument. */
+const withPrivatePassword = ({ type }: FenceDevice, values: NamedParameters): NamedParameters =>
+  type === 'external/ipmi' && values['passwd_method'] !== 'file' ? { ...values, passwd_method: 'env' } : values;
+
 export function createExternalPlugin(device: FenceDevice, file: string): FenceAdapter {
   const callScript = (run: FenceRun, environment: NamedParameters, ...args: string[]): Promise<ProcessResult> =>
-    run.call({ file, args, environment });
+    run.call({ file, args, environment: withPrivatePassword(device, environment), clients: snmpClients[device.type] });
 
   /** Returns the host argument for the target, or a failure report if the device does not list it. */
   async function hostArgumentFor(

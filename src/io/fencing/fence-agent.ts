@@ -29,14 +29,16 @@ import { sbdAgentTimeoutMs, sbdDisksOf, usesSbd } from '../../core/config/fencin
 import { isStorageDevice } from '../../core/config/fencing/storage-fencing.ts';
 import type { ProcessResult } from '../process/agent-process.ts';
 import {
+  type DeviceResult,
   describeResult,
   exitCodeOf,
   type FenceAdapter,
   type FenceReport,
   type ProbeReport,
+  resumable,
   unconfirmedReport,
 } from './fence-report.ts';
-import type { FenceRun } from './fence-run.ts';
+import type { DeviceCommand, FenceRun } from './fence-run.ts';
 import { callProxmoxAgent } from './proxmox-locks.ts';
 import { readSbdSettings } from './sbd-settings.ts';
 
@@ -62,6 +64,7 @@ interface Capabilities {
   readonly isIpmi?: true;
   /** The agent has the parameter `disable_timeout`. */
   readonly canDisableTimeouts?: true;
+  readonly clients?: DeviceCommand['clients'];
 }
 
 /** The capabilities assumed for an agent without usable metadata. */
@@ -85,9 +88,9 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
     action: string,
     target: string,
     capabilities: Capabilities,
-  ): Promise<ProcessResult> {
+  ): Promise<DeviceResult> {
     const input = inputOf(device, action, target, capabilities);
-    const call = (): Promise<ProcessResult> => run.call({ file, args: [], input });
+    const call = (): Promise<ProcessResult> => run.call({ file, args: [], input, clients: capabilities.clients });
     const program = fenceProgramOf(device.type);
     if (program === 'fence_pve') return callProxmoxAgent(input, run, call);
     const end = await call();
@@ -96,7 +99,11 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
     const list = end.errorOutput.includes('name/UUID') ? await callAgent(run, 'list', target, capabilities) : end;
     const guest = outletOf(device, target) ?? target;
     if (list.kind !== 'exited' || !parseOutletList(list.output).includes(`saved/${guest.toLowerCase()}`)) return end;
-    return { ...end, errorOutput: `guest ${guest} has saved memory. Delete that, then run "pairbeat confirm-off"` };
+    return {
+      ...end,
+      mayResume: true,
+      errorOutput: `guest ${guest} has saved memory. Delete that, then run "pairbeat confirm-off"`,
+    };
   }
   // As in Pacemaker, `pcmk_reboot_action=off` turns a reset into a power-off.
   const rebootAction = parameterOf(device, 'pcmk_reboot_action');
@@ -155,7 +162,7 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
     const end = await callAgent(run, 'status', target, capabilities);
     const code = exitCodeOf(end);
     const state = code === 0 ? 'on' : code === statusIsOff ? 'off' : 'unknown';
-    return { ok: state !== 'unknown', detail: describeResult(device, 'status', end), power: state };
+    return { ok: state !== 'unknown', detail: describeResult(device, 'status', end), power: state, ...resumable(end) };
   }
 
   /** Checks that the device answers and knows the target, without switching anything. */
@@ -195,7 +202,12 @@ export async function askFenceAgent(
   target: string,
 ): Promise<ProcessResult> {
   const capabilities = await capabilitiesOf(file, run);
-  return run.call({ file, args: [], input: inputOf(device, action, target, capabilities) });
+  return run.call({
+    file,
+    args: [],
+    input: inputOf(device, action, target, capabilities),
+    clients: capabilities.clients,
+  });
 }
 
 /** A timeout may end a program this long before the run's own clock shows it. */
@@ -221,7 +233,7 @@ function notVerifiedOff(device: FenceDevice, status: ProcessResult): FenceReport
       detail: 'the device acknowledged the power-off, but its status is still ON',
     };
   const detail = `the device acknowledged the power-off, but its status is unknown: ${describeResult(device, 'status', status)}`;
-  return { outcome: 'unknown', verified: false, detail };
+  return { outcome: 'unknown', verified: false, detail, ...resumable(status) };
 }
 
 async function pollUntilOff(run: FenceRun, queryStatus: () => Promise<ProcessResult>): Promise<ProcessResult> {
@@ -355,8 +367,12 @@ export function capabilitiesIn(text: string): Capabilities | undefined {
   const on = metadata.actions.find(({ name }) => name === 'on') ?? {};
   const tags = [metadata.attributes, ...metadata.actions, ...metadata.parameters.map(({ attributes }) => attributes)];
   const method = parameters.get('method')?.content['default'] || undefined;
+  const clients = ['ipmitool', 'snmpget', 'snmpset', 'snmpwalk']
+    .filter((name) => parameters.has(`${name}_path`))
+    .map((name) => [name, parameters.get(`${name}_path`)?.content['default']]);
   return {
     actions,
+    ...(clients.length > 0 && { clients: Object.fromEntries(clients) }),
     ...(method === undefined ? {} : { method }),
     ...(parameters.has('disable_timeout') ? { canDisableTimeouts: true } : {}),
     ...(parameters.has('lanplus') ? { isIpmi: true } : {}),

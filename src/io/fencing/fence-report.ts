@@ -8,6 +8,9 @@ import type { ProcessResult } from '../process/agent-process.ts';
 import { summarizeDeviceOutput } from './device-output.ts';
 import type { FenceRun } from './fence-run.ts';
 
+/** An adapter adds `mayResume` if the hypervisor reports a lock or saved memory. */
+export type DeviceResult = ProcessResult & Pick<FenceReport, 'mayResume'>;
+
 export interface FenceReport {
   /** `confirmed`: the device reported success. `failed`: it refused or was not run. `unknown`: no clear result. */
   readonly outcome: FenceOutcome;
@@ -23,7 +26,7 @@ export interface FenceReport {
   readonly restorePower?: (run: FenceRun) => Promise<ProcessResult>;
 }
 
-export interface ProbeReport {
+export interface ProbeReport extends Pick<FenceReport, 'mayResume'> {
   readonly ok: boolean;
   readonly detail: string;
   /** The target's power state, as the answer to a `power` query. */
@@ -65,7 +68,10 @@ export function describeResult(device: FenceDevice, action: string, end: Process
  * Returns the report for an action that did not succeed. A program that exited with an error or never ran has `failed`.
  * If it was killed, the outcome is `unknown`, because it may have acted. Neither counts as a confirmation.
  */
-export function unconfirmedReport(device: FenceDevice, action: string, end: ProcessResult): FenceReport {
+export function unconfirmedReport(device: FenceDevice, action: string, end: DeviceResult): FenceReport {
   const outcome = end.kind === 'exited' || end.kind === 'not-started' ? 'failed' : 'unknown';
-  return { outcome, verified: false, detail: describeResult(device, action, end) };
+  return { outcome, verified: false, detail: describeResult(device, action, end), ...resumable(end) };
 }
+
+export const resumable = ({ mayResume }: DeviceResult): Pick<FenceReport, 'mayResume'> =>
+  mayResume ? { mayResume } : {};

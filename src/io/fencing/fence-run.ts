@@ -9,6 +9,7 @@ import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ProcessResult, runAgentProcess } from '../process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../process/oom-score.ts';
+import { callWithWrappers } from './secret-arguments.ts';
 
 export interface DeviceCommand {
   readonly file: string;
@@ -16,6 +17,10 @@ export interface DeviceCommand {
   /** Variables in addition to the base environment. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly input?: string;
+  /** A folder that comes first in PATH. */
+  readonly searchFirst?: string;
+  /** The IPMI or SNMP programs that it runs, by name, each with its default path if that is known. */
+  readonly clients?: Readonly<Record<string, string | undefined>> | undefined;
 }
 
 /** The sequence of programs of one attempt or probe. */
@@ -30,6 +35,8 @@ export interface FenceRun {
 export interface FenceEnvironment {
   /** The directory of the helper tools that cluster-glue scripts expect in their PATH. */
   readonly toolsDir: string;
+  /** Receives temporary files with secrets. By default, `toolsDir` does. */
+  readonly secretsDir?: string;
   /**
    * The value of `PAIRBEAT_FENCING` in each program's environment, by which a successor of this process finds leftover
    * programs.
@@ -48,16 +55,18 @@ export function createFenceRun(fenceEnvironment: FenceEnvironment, timeoutMs: nu
   const remainingMs = (): number => Math.max(0, untilMs - fenceEnvironment.nowMs());
   let kill = (): void => undefined;
   let ended = false;
-  return {
+  const run: FenceRun = {
     remainingMs,
     isEnded: () => ended,
-    async call({ file, args, environment, input }) {
+    async call(command) {
+      const { file, args, environment, input, clients } = command;
+      if (clients) return callWithWrappers(command, fenceEnvironment.secretsDir || fenceEnvironment.toolsDir, run.call);
       // Nothing is started any more. To the caller, the program looks like one that was killed for its timeout.
       if (ended || remainingMs() === 0) return { kind: 'timeout', output: '', errorOutput: '' };
       const running = runAgentProcess({
         file,
         args,
-        environment: { ...environment, ...baseEnvironment(fenceEnvironment) },
+        environment: { ...environment, ...baseEnvironment(fenceEnvironment, command.searchFirst) },
         timeoutMs: remainingMs(),
         killAfterMs,
         ...(input === undefined ? {} : { input }),
@@ -72,10 +81,17 @@ export function createFenceRun(fenceEnvironment: FenceEnvironment, timeoutMs: nu
       kill();
     },
   };
+  return run;
 }
 
-function baseEnvironment({ toolsDir, marker }: FenceEnvironment): Record<string, string> {
-  return { PATH: `${toolsDir}:${systemPath}`, LANG: 'C', LC_ALL: 'C', HOME: '/root', [fenceMarker]: marker };
+function baseEnvironment({ toolsDir, marker }: FenceEnvironment, first?: string): Record<string, string> {
+  return {
+    PATH: `${first ? `${first}:` : ''}${toolsDir}:${systemPath}`,
+    LANG: 'C',
+    LC_ALL: 'C',
+    HOME: '/root',
+    [fenceMarker]: marker,
+  };
 }
 
 /**

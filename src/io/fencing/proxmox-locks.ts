@@ -4,9 +4,10 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ProcessResult } from '../process/agent-process.ts';
-import { exitCodeOf } from './fence-report.ts';
+import { type DeviceResult, exitCodeOf } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';
 import { type AgentInput, type Guest, readGuests } from './proxmox-guest.ts';
+import { parseInput } from './secret-arguments.ts';
 
 const pollMs = 1000;
 /** A power-off is safe without the reading, so it waits no longer for it. */
@@ -31,12 +32,14 @@ const ended = (exitCode: number, text: string): ProcessResult => ({
   errorOutput: text,
 });
 
+const held = (obstacle: string): DeviceResult => ({ ...ended(1, obstacle), mayResume: true });
+
 /** Runs `callAgent` with the checks that its action needs. `text` is the agent's standard input. */
 export async function callProxmoxAgent(
   text: string,
   run: FenceRun,
   callAgent: () => Promise<ProcessResult>,
-): Promise<ProcessResult> {
+): Promise<DeviceResult> {
   const input = parseInput(text);
   const action = input['action']?.toLowerCase() ?? '';
   if (/^(on|off|reboot|enable|disable)$/.test(action)) return (await refusal(input, action, run)) ?? callAgent();
@@ -50,18 +53,18 @@ export async function callProxmoxAgent(
   if (!isOff) return end;
   if (guests.some(({ isRunning }) => isRunning)) return ended(0, 'Status: ON');
   const [obstacle] = guests.flatMap((guest) => obstacleOf(guest) ?? []);
-  return obstacle === undefined ? end : ended(1, obstacle);
+  return obstacle === undefined ? end : held(obstacle);
 }
 
 /** A lock is waited for only briefly, because the daemon must learn of it before it relies on the guest's lease. */
-async function refusal(input: AgentInput, action: string, run: FenceRun): Promise<ProcessResult | undefined> {
+async function refusal(input: AgentInput, action: string, run: FenceRun): Promise<DeviceResult | undefined> {
   const [isOn, isOff] = [/^(on|enable)$/.test(action), /^(off|disable)$/.test(action)];
   let obstacle: string | undefined;
   for (let count = 1; ; count += 1) {
     const guests = await tryReading(input, run, isOff ? readBeforeOffMs : run.remainingMs(), !isOn);
     if (typeof guests === 'string') {
       // A reading that ran out of time leaves the previous one standing.
-      if (obstacle !== undefined && run.remainingMs() < pollMs) return ended(1, obstacle);
+      if (obstacle !== undefined && run.remainingMs() < pollMs) return held(obstacle);
       if (!isOn || count >= readingsBeforeOn || run.isEnded()) return isOff ? undefined : ended(1, guests);
       await delay(pollMs);
       continue;
@@ -70,7 +73,7 @@ async function refusal(input: AgentInput, action: string, run: FenceRun): Promis
     if (blocked === undefined) return undefined;
     obstacle = obstacleOf(blocked)!;
     const isOver = count >= readingsOfLock || run.isEnded() || run.remainingMs() < 2 * pollMs;
-    if (isOn || !blocked.isRunning || isOver) return ended(1, obstacle);
+    if (isOn || !blocked.isRunning || isOver) return held(obstacle);
     await delay(pollMs);
   }
 }
@@ -95,11 +98,3 @@ async function tryReading(
     clearInterval(watch);
   }
 }
-
-const parseInput = (text: string): AgentInput =>
-  Object.fromEntries(
-    [...text.matchAll(/^([\w-]+)=(.*)$/gm)].map(([, name, value]) => [
-      name!.replaceAll('-', '_'),
-      value!.trimEnd().replace(/^"(.*)"$/, '$1'),
-    ]),
-  );

@@ -55,3 +55,9 @@ it('does not run a device whose machine is unidentified', async () => {
   expect(await bench.fence()).toMatchObject({ outcome: 'failed', detail: expect.stringContaining('add fencing') });
   expect(bench.lines('actions')).toEqual([]);
 });
+
+it("does not take an agent's own words for a report of saved memory", async () => {
+  const script = `${agentHead('on off status')}echo 'guest vm has saved memory' >&2; exit 1`;
+  const result = await reset('fence_vmware_rest', 'plug=vm', script);
+  expect([result.outcome, result.mayResume]).toEqual(['failed', undefined]);
+});
