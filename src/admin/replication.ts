@@ -1,7 +1,7 @@
 /** Tells the commands that move resources whether the replicas are current, according to the cluster's model. */
 import { ask } from '../client/connection.ts';
 import type { Problem } from '../core/base/result.ts';
-import type { ClusterModel, ClusterResource } from '../protocol/cluster-model.ts';
+import type { ClusterResource } from '../protocol/cluster-model.ts';
 import { unloggedRemedy } from '../protocol/readiness.ts';
 import { replicationFields } from '../protocol/replication.ts';
 import { unreadyTargets } from './readiness.ts';
@@ -12,27 +12,31 @@ export async function readResources(runDir: string): Promise<readonly ClusterRes
   return (status.ok && status.value.cluster?.resources) || [];
 }
 
-/** Returns a problem for each resource that serves on one node, or on `from`, and has no current replica or no ready peer. */
+/** Returns a problem for each resource that serves on one node, or on `from`, and would lose data or has no ready peer. */
 export function unsafeMoves(resources: readonly ClusterResource[], from?: string): Problem[] {
   return resources
     .filter(({ servingOn }) => servingOn.length === 1 && servingOn[0] === (from ?? servingOn[0]))
-    .flatMap((resource) =>
-      resource.replication?.redundant === false
+    .flatMap((resource) => [
+      ...(resource.replication?.redundant === false
         ? [
             {
               code: 'replication-move-unsafe',
               fields: { resource: resource.key, ...replicationFields(resource.replication) },
             },
           ]
-        : unreadyTargets(resource),
-    );
+        : unreadyTargets(resource)),
+      ...emptyingMoves([resource]),
+    ]);
 }
 
 /** Returns a problem for each database whose move would empty unlogged tables, unless that loss has been accepted. */
-export const emptyingMoves = ({ verdict }: ClusterModel, moved: readonly ClusterResource[]): Problem[] =>
+export const emptyingMoves = (moved: readonly ClusterResource[]): Problem[] =>
   moved
-    .filter(({ id }) => verdict.reasons.some(({ subject, text }) => subject === id && text.includes(unloggedRemedy)))
+    .filter(({ hasUnloggedData }) => hasUnloggedData)
     .map(({ id }) => ({ code: 'move-empties-tables', fields: { resource: id, remedy: unloggedRemedy } }));
+
+/** A script is only warned of the other problems. */
+export const losesData = ({ code }: Problem): boolean => code === 'move-leaves-data' || code === 'move-empties-tables';
 
 /**
  * Returns whether a former primary stays out until an administrator has copied the data. The stock agent `pgsql` reports

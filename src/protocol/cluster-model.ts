@@ -50,6 +50,8 @@ export interface ClusterResource {
   readonly unchecked?: true;
   /** The only node with its current data, and the folder. `node` is absent if that host has been replaced. */
   readonly data?: { readonly node?: string; readonly folder: string };
+  /** A move would empty an unlogged table, and that loss has not been accepted. */
+  readonly hasUnloggedData?: true;
   /** Without protection, it is taken over only after `pairbeat confirm-off`. */
   readonly awaitsProtection?: true;
   /** The nodes on which it serves clients now. For a promotable clone, these are the nodes on which it is promoted. */

@@ -39,6 +39,7 @@ export interface ReadinessFinding extends Finding {
 export const findingCodes = {
   disk: 'disk',
   data: 'data',
+  unlogged: 'unlogged',
   compose: 'compose',
   failingCheck: 'check',
   rehearsal: 'rehearsal',

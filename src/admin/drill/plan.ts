@@ -56,9 +56,7 @@ const findingCode = /^(agent-finding$|readiness-|earlier-|survival-not-ready$)/;
 /** Each node must be ready, because the resources also return. */
 export function unreadyNodeOf(cluster: ClusterModel, { rounds }: DrillPlan): Problem | undefined {
   const moving = cluster.resources.filter(({ key }) => rounds.some(({ keys }) => keys.includes(key)));
-  return (
-    moving.flatMap((resource) => unreadyTargets({ ...resource, servingOn: [] }))[0] ?? emptyingMoves(cluster, moving)[0]
-  );
+  return moving.flatMap((resource) => unreadyTargets({ ...resource, servingOn: [] }))[0] ?? emptyingMoves(moving)[0];
 }
 
 /** Returns why no round may begin now, as a sentence. */

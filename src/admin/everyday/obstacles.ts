@@ -2,7 +2,7 @@
 import type { Problem } from '../../core/base/result.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
-import { emptyingMoves, unsafeMoves } from '../replication.ts';
+import { unsafeMoves } from '../replication.ts';
 import { isManaged, namesOf, peerOf, type Unit } from './units.ts';
 
 /** The fields of `move-refused` and `standby-refused`. */
@@ -40,8 +40,7 @@ export function obstacleToMove(cluster: ClusterModel, units: readonly Unit[], to
       const code = survival.code ?? cluster.verdict.reasons.find(({ text }) => text === survival.reason)?.code;
       if (unfitNodeCodes.includes(code ?? '')) return because([unit], survival.reason, `Repair ${to} first`);
     }
-  const moved = units.flatMap(({ members }) => members);
-  return replicationObstacle(units, [...unsafeMoves(moved), ...emptyingMoves(cluster, moved)]);
+  return replicationObstacle(units, unsafeMoves(units.flatMap(({ members }) => members)));
 }
 
 export function replicationObstacle(units: readonly Unit[], [unsafe]: readonly Problem[]): Obstacle | undefined {

@@ -4,7 +4,7 @@
  * mode they put the whole node in standby, or end that.
  */
 
-import { unsafeMoves } from '../../admin/replication.ts';
+import { losesData, unsafeMoves } from '../../admin/replication.ts';
 import { ask } from '../../client/connection.ts';
 import type { Problem } from '../../core/base/result.ts';
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
@@ -39,7 +39,7 @@ export async function runHandover(
   if (scope === undefined) return usage(command, terminal, `"${word}" is not one of all, foreign, local, failback`);
 
   const unsafe = await unsafeMovesOf(command, scope, directories.runDir);
-  const parting = unsafe.find(({ code }) => code === 'move-leaves-data');
+  const parting = unsafe.find(losesData);
   if (parting !== undefined) {
     printProblem(terminal, command, parting);
     return 1;

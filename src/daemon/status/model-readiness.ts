@@ -68,6 +68,14 @@ const explains = (cause: VerdictFinding, { code, differences = [] }: VerdictFind
   differences.some((name) => cause.text.includes(name.split(' ').at(-1)!)) ||
   (cause.folder !== undefined && differences.every((name) => name.split(' ').at(-1)!.startsWith(`${cause.folder}/`)));
 
+/** It reads all findings, because the verdict omits a difference that another finding explains. */
+export const withUnloggedData = (resource: ListedResource, nodes: readonly NodeReadiness[] = []): ListedResource =>
+  nodes.some(({ findings }) =>
+    findings.some((one) => one.resource === resource.id && one.code === findingCodes.unlogged),
+  )
+    ? { ...resource, hasUnloggedData: true }
+    : resource;
+
 export function withUnready(
   resources: readonly ListedResource[],
   findings: readonly VerdictFinding[],

@@ -20,7 +20,7 @@ import { presentTroubles } from './condition-report.ts';
 import { limitedReasons } from './limited-reasons.ts';
 import { earlierFailureReasons } from './model-failures.ts';
 import { startingUnits, withFindings } from './model-findings.ts';
-import { findingReasons, verdictFindings, withUnready } from './model-readiness.ts';
+import { findingReasons, verdictFindings, withUnloggedData, withUnready } from './model-readiness.ts';
 import { type Mask, missingPrimaries, withReplication, withReplicationObstacle } from './model-replication.ts';
 import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
 import { followsFromSickness, sickHostProblem, sickHosts, sicknessBlockers, sicknessOn } from './model-sickness.ts';
@@ -48,7 +48,9 @@ const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-ca
 export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'cluster' | 'condition' | 'protection'>> {
   const { engine, groups, alarms, outline, outlook, troubles } = inputs;
   const { node } = engine;
-  const configured = modelResources(node, groups, outline).map((resource) => withRecord(node, resource));
+  const configured = modelResources(node, groups, outline).map((resource) =>
+    withUnloggedData(withRecord(node, resource), inputs.readiness),
+  );
   const replicated = withReplication(node, configured, inputs.mask);
   const reported = withFindings(node, replicated, inputs.mask);
   const checked = verdictFindings(reported, inputs.readiness ?? []).filter(

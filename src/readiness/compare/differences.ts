@@ -1,7 +1,7 @@
 /** Compares the items of one resource with the peer's keyed digests. */
 import { createHmac } from 'node:crypto';
 import { publicText } from '../../core/base/public-text.ts';
-import { type ReadinessFinding, unloggedItem, unloggedRemedy } from '../../protocol/readiness.ts';
+import { findingCodes, type ReadinessFinding, unloggedItem, unloggedRemedy } from '../../protocol/readiness.ts';
 import type { Digests } from './content.ts';
 import type { ResourceRecord } from './record.ts';
 
@@ -107,5 +107,6 @@ export function differenceFinding(
     level: 'warning',
     text: text.join('; ') + (names.some(isUnlogged) ? unloggedAdvice : ''),
     differences: publicNames(names),
+    ...(names.some(isUnlogged) && { code: findingCodes.unlogged }),
   };
 }

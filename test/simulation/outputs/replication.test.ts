@@ -6,7 +6,9 @@ import '../../../src/admin/local/echo-probe.ts';
 import { describe, expect, it, vi } from 'vitest';
 import { runHandover } from '../../../src/cli/heartbeat/handover.ts';
 import { success } from '../../../src/core/base/result.ts';
+import { unloggedItem } from '../../../src/protocol/readiness.ts';
 import type { StatusReport } from '../../../src/protocol/status.ts';
+import { differenceFinding } from '../../../src/readiness/compare/differences.ts';
 import type { NodeName } from '../../compatibility/differential/story.ts';
 import { ask, cibOf } from '../../compatibility/differential/virtual/boundaries.ts';
 import { crm, pacemakerCommand, pairbeat, runOn } from '../../compatibility/differential/virtual/commands.ts';
@@ -225,6 +227,26 @@ describe('a promotable clone', { timeout }, () => {
       expect(await output(site, 'pairbeat status --json', 'node2')).toMatch(/"followsFrom": ?"db"/);
       for (const name of ['db', 'dbs', 'web'])
         expect(await output(site, `crm explain ${name}`, 'node2')).toContain('This copy waits for node1.');
+    }));
+
+  it('is not moved while that would empty an unlogged table, unless forced', () =>
+    withDatabase(async (site) => {
+      const findings = [differenceFinding('db', [`${unloggedItem} shop.public.cache`], {})];
+      for (const service of site.pair.services.values()) service.readiness = [{ node: 'node1', checked: [], findings }];
+      for (const line of ['resource move dbs node2', 'resource move dbs node2 --sticky', 'node standby node1'])
+        expect(await output(site, `crm ${line}`), line).toMatch(/^failed.*would empty an unlogged table/s);
+      const banned = await pacemakerCommand(site.pair, 'node1', 'crm_resource', '--ban', '-r', 'dbs', '-N', 'node1');
+      const standby = await runOn(site.pair, 'node1', (terminal) => runHandover('hb_standby', [], terminal));
+      for (const { code, error } of [banned, standby])
+        expect([code > 0, error.includes('unlogged')]).toEqual([true, true]);
+      expect(site.nodesRunning('web')).toEqual(['node1']);
+      expect(await output(site, 'crm -F node standby node1')).toMatch(/^done/);
+    }));
+
+  it('gets a warning from a move that leaves no constraint', () =>
+    withDatabase(async (site) => {
+      await report(site, 'node2', cut);
+      expect(await output(site, 'crm resource move dbs node2')).toContain('can lose writes');
     }));
 
   it('gets a warning from the commands of Pacemaker, only if the primary would move', () =>

@@ -74,7 +74,7 @@ function obstacleOf(cluster: ClusterModel): string | undefined {
     return 'A resource or node is in maintenance. End that with "pairbeat maintenance off" or "pairbeat manage RESOURCE".';
   const down = verdict.reasons.find(({ state, code }) => state === 'down' || code === startingCode);
   if (down !== undefined) return `${down.text} ${down.advice}`;
-  const [emptying] = emptyingMoves(cluster, resources);
+  const [emptying] = emptyingMoves(resources);
   if (emptying !== undefined) return describeWithAdvice(emptying);
   const manual = resources.find(needsManualRejoin);
   return manual && `After a move, ${manual.key} gets its replica back only by hand, so patch one host at a time.`;

@@ -39,6 +39,7 @@ import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
 import { type CommitOutcome, commitShellEdit } from '../context/shell-context.ts';
 import { forceOption, type OptionSyntax } from '../context/syntax.ts';
+import { confirmChange } from '../preview/replication.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
 import { waitUntilSettled } from './wait.ts';
 
@@ -107,7 +108,7 @@ const temporaryConstraintNote =
 
 function move(call: Call): Promise<number> {
   const { context, options } = call;
-  return withSnapshot(call, (snapshot, source) => {
+  return withSnapshot(call, async (snapshot, source) => {
     const given = readArguments(call, snapshot.cib);
     if (!given.ok) return call.refuse(given.problem);
     const request = moveRequestOf(snapshot.cib, given.value);
@@ -117,12 +118,10 @@ function move(call: Call): Promise<number> {
       return call.refuse({ code: 'crm-cannot-move', fields: { resource, node } });
     // Without a node, crmsh takes `force` as a confirmation. With a node, it also bans the current one.
     if (options.has('--force') && given.value.node !== undefined)
-      printWarning(
-        context,
-        '"force" has no effect. To keep the resource off its current node, use "crm resource ban".',
-      );
+      printWarning(context, '"force" bans no node. To keep the resource off its current node, use "crm resource ban".');
     const keepsConstraint = expiresAt !== undefined || options.has('--sticky');
     if (source.isLive && !keepsConstraint && !context.options.dryRun) {
+      if (!(await confirmChange(call, snapshot.cib, moveResource(snapshot.cib, request.value)))) return exitCodes.error;
       const change = temporaryChange(source);
       return moveOnce(call, snapshot, request.value, change).finally(change.stopRenewing);
     }

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { unsafeMovesBy } from '../../../admin/preview/unsafe-moves.ts';
-import { readResources, unsafeMoves } from '../../../admin/replication.ts';
+import { losesData, readResources, unsafeMoves } from '../../../admin/replication.ts';
 import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
@@ -44,13 +44,13 @@ export function replicationSentences(resources: readonly ClusterResource[], name
     );
 }
 
-/** Warns of the moves, and asks at a terminal. A script goes on, because it relies on the exit code, unless a unit would stop. */
+/** Warns of the moves, and asks at a terminal. A script goes on, because it relies on the exit code, unless data would be lost. */
 export async function confirmUnsafeMoves(call: Call, moves: readonly Problem[]): Promise<boolean> {
   const { context } = call;
   for (const move of moves) printWarning(context, describeWithAdvice(move));
   const { dryRun, json } = context.options;
   if (moves.length === 0 || dryRun || isForced(call)) return true;
-  if (json || context.prompt === undefined) return moves.every(({ code }) => code !== 'move-leaves-data');
+  if (json || context.prompt === undefined) return !moves.some(losesData);
   return /^y/i.test(await context.prompt('Move it anyway? [y/n] '));
 }
 

@@ -21,7 +21,7 @@ import {
 } from '../../../admin/placement.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { unsafeMovesBy } from '../../../admin/preview/unsafe-moves.ts';
-import { readResources } from '../../../admin/replication.ts';
+import { losesData, readResources } from '../../../admin/replication.ts';
 import { activeNodesOf, isPromotable, locationsOf, type ResourceLocation } from '../../../admin/resource-locations.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById } from '../../../core/cib/edit.ts';
@@ -51,8 +51,7 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
   const ban =
     call.options.has('force') && formerNode !== undefined ? { ...request.value, node: formerNode } : undefined;
   const changed = ban === undefined ? moved : banResource(moved, ban);
-  await warnOfUnsafeMoves(call, cluster, changed);
-  const code = await commitEditedCib(call, cluster.tree, changed, 'configuration', [moveConstraintId(resource)]);
+  const code = await commitMove(call, cluster, changed, [moveConstraintId(resource)]);
   if (code !== exitCodes.ok) return code;
   // `isLive` means that the CIB comes from the running cluster, and not from a file.
   if (cluster.tree.source.isLive && !wouldBeActiveOn(changed, resource, node))
@@ -86,8 +85,7 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
   // As in Pacemaker, a move to the same node stays. The ban outweighs it for as long as it lasts.
   const id = banConstraintId(resource, node);
   const banned = withBan(removeById(cluster.tree.cib, id), ban, id);
-  await warnOfUnsafeMoves(call, cluster, banned);
-  const code = await commitEditedCib(call, cluster.tree, banned);
+  const code = await commitMove(call, cluster, banned);
   if (code !== exitCodes.ok) return code;
   printExpiry(call, ban.expiresAt);
   printBanWarning(call, ban);
@@ -115,14 +113,16 @@ export function runClearExpired(call: Call, cluster: ClusterView, resource?: str
   return commitRemoval(call, cluster, cib, removed);
 }
 
-async function warnOfUnsafeMoves(call: Call, { tree }: ClusterView, after: Cib): Promise<void> {
-  if (!tree.source.isLive) return;
-  for (const move of unsafeMovesBy(await readResources(call.runDir), tree.cib, after)) call.warn(describe(move).what);
+async function commitMove(call: Call, { tree }: ClusterView, after: Cib, ids?: readonly string[]): Promise<number> {
+  const moves = tree.source.isLive ? unsafeMovesBy(await readResources(call.runDir), tree.cib, after) : [];
+  const losing = moves.find(losesData);
+  if (losing !== undefined && !call.options.has('force')) return call.failWithProblem(losing);
+  for (const move of moves) call.warn(describe(move).what);
+  return commitEditedCib(call, tree, after, 'configuration', ids);
 }
 
 async function commitRemoval(call: Call, cluster: ClusterView, cib: Cib, removed: readonly string[]): Promise<number> {
-  await warnOfUnsafeMoves(call, cluster, cib);
-  const code = await commitEditedCib(call, cluster.tree, cib);
+  const code = await commitMove(call, cluster, cib);
   if (code === exitCodes.ok && !call.options.has('quiet'))
     for (const id of removed) call.print(`Removing constraint: ${id}`);
   return code;

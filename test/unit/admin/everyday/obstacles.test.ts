@@ -4,6 +4,8 @@ import { unreadyNodeOf } from '../../../../src/admin/drill/plan.ts';
 import { obstacleToMove } from '../../../../src/admin/everyday/obstacles.ts';
 import { unitsOf } from '../../../../src/admin/everyday/units.ts';
 import { planOf } from '../../../../src/admin/procedures/patch/plan.ts';
+import { losesData, unsafeMoves } from '../../../../src/admin/replication.ts';
+import { withUnloggedData } from '../../../../src/daemon/status/model-readiness.ts';
 import type { ClusterModel } from '../../../../src/protocol/cluster-model.ts';
 import { unloggedItem } from '../../../../src/protocol/readiness.ts';
 import { differenceFinding } from '../../../../src/readiness/compare/differences.ts';
@@ -30,19 +32,23 @@ describe.each([
   ['the setting work_mem', 'db', false],
 ])('with %s of db, a planned move of %s', (item, moved, isRefused) => {
   const side = (digests: Record<string, string>) => ({ digests, changed: [] });
-  const { text } = differenceFinding('db', [item], { node1: side({ [item]: '' }), node2: side({}) } as never);
+  const finding = differenceFinding('db', [item], { node1: side({ [item]: '' }), node2: side({}) } as never);
+  const readiness = [{ node: 'node1', checked: [], findings: [{ ...finding, text: 'root can read the details' }] }];
   const cluster = {
     nodes: ['node1', 'node2'].map((name) => ({ name, online: true })),
-    resources: ['db', 'web'].map((id) => ({
-      id,
-      key: id,
-      managed: true,
-      servingOn: ['node1'],
-      on: {},
-      survivesLossOf: {},
-    })),
-    verdict: { reasons: [{ code: 'readiness-difference', subject: 'db', text }] },
+    resources: ['db', 'web'].map((id) =>
+      withUnloggedData(
+        { id, key: id, managed: true, servingOn: ['node1'], on: {}, survivesLossOf: {} } as never,
+        readiness,
+      ),
+    ),
+    verdict: { reasons: [] },
   } as unknown as ClusterModel;
+
+  it(`ends a script that uses crm, crm_resource or hb_standby: ${isRefused}`, () => {
+    const moves = unsafeMoves(cluster.resources.filter(({ id }) => id === moved));
+    expect(moves.some(losesData)).toBe(isRefused);
+  });
 
   it(`is refused: ${isRefused}`, () => {
     const units = unitsOf(cluster).filter(({ members }) => members[0]?.id === moved);
