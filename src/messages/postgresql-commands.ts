@@ -29,6 +29,19 @@ export const postgresqlCommandMessages = {
     what: 'The daemon or the agent host of {node} is from a release without the PostgreSQL agent.',
     advice: 'Upgrade Pairbeat on {node}, and run "systemctl restart heartbeat" there.',
   },
+  'postgresql-tls-needs-replica': {
+    what: '{resource} has no current replica, so its encryption cannot be tested.',
+    advice: 'Repeat "pairbeat upgrade" when "pairbeat status" shows a current replica.',
+  },
+  'postgresql-tls-failed': {
+    what: 'The replication of PostgreSQL did not work with TLS, so its former settings are restored.',
+    advice: 'Correct the error in {log} on both nodes, and repeat "pairbeat upgrade".',
+  },
+  'postgresql-plain-clients': {
+    what: 'The replication is encrypted, but the rule for clients stays, because the new one would refuse these clients of {node}: {clients}.',
+    advice:
+      'Reconnect them with TLS as ordinary users, or give them a rule above the marked one in {file} on both nodes. Then repeat "pairbeat upgrade".',
+  },
   'postgresql-peer-not-lost': {
     what: 'This node does not report {peer} as offline, so the database was not released.',
     advice: 'Run "pairbeat resume" on the host where "pairbeat add postgresql" was typed. It restores both hosts.',

@@ -8,6 +8,7 @@ export const featureNames = {
   encryption: 'encrypted heartbeats',
   witness: 'authentication at the witness',
   mail: 'verified TLS for alert mails',
+  database: 'TLS for PostgreSQL',
 } as const;
 
 export type Feature = keyof typeof featureNames;

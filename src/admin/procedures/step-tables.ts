@@ -11,6 +11,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   compose: async () => (await import('./resources/compose-steps.ts')).composeSteps,
   handOver: async () => (await import('./resources/hand-over.ts')).handOverSteps,
   database: async () => (await import('./postgresql/node/give-back.ts')).databaseSteps,
+  databaseEncryption: async () => (await import('./postgresql/node/encryption.ts')).encryptionSteps,
   dissolve: async () => (await import('./dissolve/host-steps.ts')).dissolveSteps,
   volumeCopy: async () => (await import('./volume/copy-steps.ts')).copySteps,
   volumeRemoval: async () => (await import('./volume/give-back.ts')).giveBackSteps,

@@ -17,20 +17,29 @@ import type { StatusInputs } from './status-report.ts';
 export const buildAttribute: string = '#host-build';
 
 const ownBuild = installedBuild();
-const parseMessage = jsonParser({ type: 'object', properties: { revision: { type: 'number' } } });
+const parseMessage = jsonParser({
+  type: 'object',
+  properties: { revision: { type: 'number' }, isPlain: { type: 'boolean' } },
+});
 
 export function buildAttributeValue(runDir: string): string {
   const host = recordedHost(hostFiles(runDir));
   return host === undefined || host.build === ownBuild ? ownBuild : `${ownBuild} outdated`;
 }
 
-/** An instance manager of PostgreSQL outlives even the agent host. */
-const hasOutdatedManager = ({ groups }: NodeState, attributes: ReadonlyMap<string, string>): boolean =>
-  groups.some(({ key }) => {
+const managersOf = (
+  { groups }: NodeState,
+  attributes: ReadonlyMap<string, string>,
+): { revision?: number; isPlain?: boolean }[] =>
+  groups.flatMap(({ key }) => {
     const text = attributes.get(messageAttribute(key));
     const message = text === undefined ? undefined : parseMessage(text);
-    return message?.ok === true && (message.value.revision ?? 0) < residentRevision;
+    return message?.ok ? [message.value] : [];
   });
+
+/** An instance manager of PostgreSQL outlives even the agent host. */
+const hasOutdatedManager = (node: NodeState, attributes: ReadonlyMap<string, string>): boolean =>
+  managersOf(node, attributes).some(({ revision = 0 }) => revision < residentRevision);
 
 export function upgradeReport(
   node: NodeState,
@@ -61,6 +70,8 @@ export function upgradeReport(
       ) === true,
     witness: isWitnessOpen === true,
     mail: configuration?.alerting.isUnverifiedByDefault === true,
+    // A manager of release 1.3.0 does not report this.
+    database: nodes.some(({ published }) => managersOf(node, published).some(({ isPlain = true }) => isPlain)),
   };
   const lacks = (Object.keys(isLacking) as Feature[]).filter((feature) => isLacking[feature]);
   const outdated = nodes.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])).sort();

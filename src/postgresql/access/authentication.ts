@@ -48,6 +48,8 @@ export function authenticationOf(options: ServerOptions, peers: readonly string[
       ...(installation.hasRequireAuth && { require_auth: isUnknown ? '!password' : [...methods].join() }),
       ...(needsTls && !verifies && { sslmode: 'require' }),
       ...(isBound && { channel_binding: 'require' }),
+      // The binding authenticates the server. libpq would also verify it against a root.crt that is meant for another.
+      ...(isBound && !verifies && tls === 'uncertain' && wanted !== undefined && { sslrootcert: '/nonexistent' }),
     },
     weakness: weakRule ?? (installation.hasRequireAuth || isBound ? undefined : 'needs-tls'),
   };

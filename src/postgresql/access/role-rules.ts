@@ -10,6 +10,23 @@ import { type Tls, tlsOf } from './tls.ts';
 export const setUpNote: string = '\t# Added by "pairbeat add postgresql".';
 const sourcesMax = 32;
 
+/** The rule that release 1.3.0 has added for clients. */
+export const clientRule: RegExp = /^host all all (\S+) (\S+\t# Added by "pairbeat add postgresql"\.)$/m;
+export const superuserRule: RegExp = /^(hostssl all )".*"( \S+ reject\t# Added by "pairbeat add postgresql"\.)$/m;
+
+export const withClientTls = (hba: string, superuser: string): string =>
+  hba.replace(new RegExp(clientRule, 'gm'), `hostssl all "${superuser}" $1 reject${setUpNote}\nhostssl all all $1 $2`);
+
+/** A rule cannot hold a line break, and takes a name that begins with a slash for a pattern. */
+export const superusersSql: string =
+  "SELECT rolname AS value FROM pg_roles WHERE rolsuper AND rolcanlogin AND rolname !~ '^/|[\\r\\n]' ORDER BY oid LIMIT 100";
+
+/** pg_hba.conf has no keyword for superusers, so the rule lists them. */
+export function withSuperusers(hba: string, names: readonly string[]): string {
+  const list = Buffer.from(names.map((name) => `"${name.replaceAll('"', '""')}"`).join()).toString('latin1');
+  return list === '' ? hba : hba.replace(new RegExp(superuserRule, 'gm'), (_, start, end) => start + list + end);
+}
+
 export interface RoleRules {
   readonly file: string;
   readonly tls: Tls;
@@ -27,7 +44,7 @@ export function roleRules(
   installation: Installation,
   role: string,
   peerAddresses: readonly string[],
-  doesTlsWork: boolean,
+  doesTlsWork: boolean | 'required',
 ): RoleRules {
   const configuration = readConfiguration(installation);
   const [file, tls] = [configuration.hbaFile, tlsOf(installation, configuration)];
@@ -52,7 +69,11 @@ export function roleRules(
     (address) => isIP(address) !== 0 && !known.some((source) => sourceMatches(source, address)),
   );
   const sources = [...new Set([...known, ...fresh.map(sourceOf)])].slice(-sourcesMax);
-  const type = { off: 'host', on: doesTlsWork ? 'hostssl' : first.type, uncertain: first.type }[tls];
+  const type = {
+    off: 'host',
+    on: doesTlsWork ? 'hostssl' : first.type,
+    uncertain: doesTlsWork === 'required' ? 'hostssl' : first.type,
+  }[tls];
   const block = accessRules(role, sources).map((rule) => rule.replace('host', type) + setUpNote);
   // The administrator's own rules for this role keep their effect.
   const lastLine = Math.max(

@@ -22,7 +22,7 @@ export interface Rule {
 
 export interface Login {
   readonly role: string;
-  readonly database: 'replication' | 'postgres';
+  readonly database: string;
   /** Without it, the login can come from any other host. */
   readonly address?: string;
   readonly hasTls: boolean;
@@ -104,7 +104,7 @@ function listMatches(entries: readonly string[], name: string): Match {
 }
 
 /** Returns the rules that may decide a login, in their order. */
-function decidingRules(rules: readonly Rule[], { role, database, address, hasTls }: Login): Rule[] {
+export function decidingRules(rules: readonly Rule[], { role, database, address, hasTls }: Login): Rule[] {
   const found: Rule[] = [];
   for (const rule of rules) {
     // Neither `all` nor a pattern matches physical replication.

@@ -7,6 +7,9 @@ import { exists } from '../server/user-files.ts';
 /** `uncertain` means that the server has TLS, but libpq may fail with it, and then connects without. */
 export type Tls = 'off' | 'on' | 'uncertain';
 
+/** The file beside postgresql.conf in which the set-up stores a certificate of this host, and its key. */
+export const generatedCertificate: string = 'pairbeat-tls.pem';
+
 export function tlsOf({ user, pgdata }: Installation, { values }: Settings): Tls {
   if (!/^(on|t|y|1)/i.test(values.get('ssl') ?? '')) return 'off';
   const certificate = resolve(pgdata, values.get('ssl_cert_file') ?? 'server.crt');

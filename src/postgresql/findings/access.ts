@@ -6,14 +6,21 @@ import type { Finding } from '../../core/findings/report.ts';
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { authenticationOf } from '../access/authentication.ts';
-import { type RoleRules, roleRules } from '../access/role-rules.ts';
+import {
+  clientRule,
+  type RoleRules,
+  roleRules,
+  superuserRule,
+  superusersSql,
+  withSuperusers,
+} from '../access/role-rules.ts';
 import { admittingRules, isForNetwork, namesRole, readRules } from '../access/rules.ts';
 import { doBothOfferTls } from '../access/tls-probe.ts';
 import { errorCode } from '../server/outcome.ts';
 import { findPostmaster } from '../server/processes.ts';
 import type { ServerOptions } from '../server/types.ts';
 import { replaceFile } from '../server/user-files.ts';
-import { type Check, note } from './check.ts';
+import { type Check, note, rowsOf } from './check.ts';
 
 function update({ installation, log, replicationUser }: ServerOptions, file: string, text: string): Finding[] {
   const { user } = installation;
@@ -66,9 +73,16 @@ function weakness(options: ServerOptions, file: string, peers: readonly string[]
   ];
 }
 
+export const plainNotes: readonly [Finding, Finding] = [
+  note('The replication can cross the network unencrypted. Run "pairbeat upgrade".'),
+  note('The rule for clients in pg_hba.conf admits superusers, and connections without TLS. Run "pairbeat upgrade".'),
+];
+
 export const accessCheck: Check = {
   intervalMs: 10_000,
-  async run({ server: { options }, upstream: { hosts, port }, seen, isManaged, signal }) {
+  async run(context) {
+    const { server, upstream, seen, isManaged, signal } = context;
+    const [{ options }, { hosts, port }] = [server, upstream];
     if (hosts.length === 0 || seen.kind === 'stopped' || seen.kind === 'unresponsive') return [];
     // A name in pg_hba.conf would make the login of every client wait for a reverse lookup.
     const found = await Promise.all(hosts.map((host) => lookup(host, { all: true }).catch(() => [])));
@@ -81,11 +95,21 @@ export const accessCheck: Check = {
         ? findPostmaster(options.installation)?.port
         : undefined;
     const doesTlsWork = ownPort !== undefined && (await doBothOfferTls(addresses, port ?? ownPort, ownPort));
+    const listsSuperusers = seen.kind !== 'refusing' && superuserRule.test(rulesIf(false).present);
+    const superusers = listsSuperusers ? await rowsOf(context, superusersSql) : [];
     signal.throwIfAborted();
-    const { file, present, wanted = present } = rulesIf(doesTlsWork);
+    const { file, present, tls, wanted: ofRole } = rulesIf(doesTlsWork);
+    const wanted = withSuperusers(
+      ofRole ?? present,
+      superusers.map((row) => row['value'] ?? ''),
+    );
+    const isPlain =
+      tls === 'off' ||
+      ofRole !== roleRules(options.installation, options.replicationUser, addresses, 'required').wanted;
     const isDue = isManaged && addresses.length > 0 && wanted !== present;
     return [
       ...(isDue ? update(options, file, wanted) : []),
+      ...plainNotes.filter((_, at) => [isPlain, clientRule.test(wanted)][at]),
       ...exposure(options, file, wanted),
       ...weakness(options, file, hosts),
     ];

@@ -6,6 +6,7 @@ import {
   type ReplicationReport,
   replicationAttribute,
 } from '../../core/replication/report.ts';
+import { plainNotes } from '../findings/access.ts';
 import type { ManagerParts, Situation } from './parts.ts';
 import { messageAttribute, type PeerMessage } from './peer-message.ts';
 
@@ -51,7 +52,8 @@ export class Publisher {
     const { link, resource } = this.#parts;
     if (this.#id !== undefined && this.#id !== id) link.publish(self, messageAttribute(this.#id), undefined, true);
     this.#id = id;
-    link.publish(self, messageAttribute(id), JSON.stringify(message), true);
+    const isPlain = plainNotes.some((note) => this.#parts.checks?.findings.includes(note));
+    link.publish(self, messageAttribute(id), JSON.stringify({ ...message, isPlain }), true);
     // The primary must have its score before the replica can get one.
     if (this.#parts.clock.nowMs() >= this.#heldUntilMs || message.grant !== undefined)
       this.#score = score ?? this.#score;

@@ -4,6 +4,7 @@ import { appendFileSync, chownSync, linkSync, readFileSync, writeFileSync } from
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { encryptionSteps } from '../../../src/admin/procedures/postgresql/node/encryption.ts';
 import { setUpNote } from '../../../src/postgresql/access/role-rules.ts';
 import { accessCheck } from '../../../src/postgresql/findings/access.ts';
 import { runProgram } from '../../../src/postgresql/server/programs.ts';
@@ -16,6 +17,7 @@ import { createPrimary, Node, never, ownDirectory, password, patienceMs, version
 const hbaOf = (node: Node): string => join(node.home, 'pg_hba.conf');
 const ofRelease110 = (address: string): string[] =>
   [...accessRules('replicator', [address]), 'host all all 0.0.0.0/0 scram-sha-256'].map((rule) => rule + setUpNote);
+const ofClients = /^note: The rule for clients [^\n]*$/;
 
 function configure(node: Node, rules: readonly string[], hasTls = false): void {
   const { config, user } = node.installation;
@@ -62,13 +64,13 @@ async function listen(serve: (socket: Socket) => void): Promise<number> {
 }
 
 /** Returns psql's error. libpq cannot choose its own address, so a relay does. */
-async function logIn(node: Node, localAddress: string, sslmode: string): Promise<string> {
+async function logIn(node: Node, localAddress: string, sslmode: string, user = 'replicator'): Promise<string> {
   const port = await listen((socket) =>
     socket
       .pipe(connect({ host: '127.0.0.1', port: node.port, localAddress }).on('error', () => socket.end()))
       .pipe(socket),
   );
-  const url = `postgres://replicator:${encodeURIComponent(password)}@127.0.0.1:${port}/postgres?sslmode=${sslmode}`;
+  const url = `postgres://${user}:${encodeURIComponent(password)}@127.0.0.1:${port}/postgres?sslmode=${sslmode}`;
   return (await runProgram(node.installation, 'psql', ['-Xw', url, '-c', 'SELECT'])).stderr;
 }
 
@@ -97,9 +99,9 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
 
   it('confines the role of release 1.1.0 to the nodes and to TLS, and follows a new address', async () => {
     const [primary, replica] = await pairWith(version, ofRelease110('127.0.0.1'), true);
-    expect(await findings(primary, '127.0.0.1', false)).toBe('');
+    expect(await findings(primary, '127.0.0.1', false)).toContain('can cross the network unencrypted');
     expect(await logIn(primary, '127.0.0.9', 'disable')).toBe('');
-    expect(await findings(primary)).toBe('');
+    expect(await findings(primary)).toMatch(ofClients);
     await soon(async () => expect(await logIn(primary, '127.0.0.9', 'require')).toContain('rejects'));
     expect(await logIn(primary, '127.0.0.1', 'disable')).toContain('rejects');
     await replica.join(primary);
@@ -152,6 +154,84 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
       expect(readFileSync(hbaOf(primary), 'utf8')).not.toContain('reject');
       await replica.join(primary);
     }
+  });
+
+  describe('the upgrade of a pair without TLS', () => {
+    const steps = encryptionSteps.on({ node: 'node1' } as never);
+    const inputOf = ({ installation: { pgdata, config, bindir } }: Node) => ({
+      hints: { pgdata, config, bindir, systemUser: 'nobody' },
+      role: 'replicator',
+    });
+
+    it('encrypts the running stream, also with a root.crt for another server', async () => {
+      const [primary, replica] = await pairWith(version, ofRelease110('127.0.0.1'));
+      await replica.join(primary);
+      expect(await findings(primary)).toContain('can cross the network unencrypted');
+      expect(await steps.test(inputOf(primary))).toMatchObject({ problem: { code: 'postgresql-tls-failed' } });
+      for (const node of [primary, replica]) await steps.encrypt(inputOf(node));
+      linkSync(join(replica.home, 'pairbeat-tls.pem'), join(libpqFolder(replica), 'root.crt'));
+      const streams = 'SELECT ssl FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)';
+      await soon(() => steps.test(inputOf(primary)).then(async () => expect(await primary.sql(streams)).toBe('')));
+      await replica.join(primary);
+      expect(await steps.test(inputOf(primary))).toMatchObject({ ok: true });
+      expect(await logIn(primary, '127.0.0.1', 'disable')).toContain('rejects');
+      expect(await findings(primary)).toMatch(ofClients);
+    });
+
+    it("keeps the administrator's certificate, and can restore the former files", async () => {
+      const primary = await createPrimary(version);
+      configure(primary, ofRelease110('127.0.0.1'), true);
+      await primary.sql('ALTER SYSTEM SET ssl = off');
+      const files = [
+        primary.installation.config,
+        hbaOf(primary),
+        `${primary.installation.pgdata}/postgresql.auto.conf`,
+      ];
+      const read = (): string[] => files.map((file) => readFileSync(file, 'utf8'));
+      const before = read();
+      const former = await steps.encrypt(inputOf(primary));
+      await soon(async () => expect(await primary.sql('SHOW ssl')).toBe('on'));
+      expect(await primary.sql('SHOW ssl_cert_file')).toBe(join(primary.home, 'cert.pem'));
+      await steps.restore({ ...inputOf(primary), texts: former.ok ? former.value : {} });
+      expect(read()).toEqual(before);
+    });
+
+    it("names the clients that the new rule would refuse, and then refuses every superuser without the administrator's rule", async () => {
+      const primary = await createPrimary(version);
+      configure(primary, ['host all legacy 127.0.0.1/32 trust', ...ofRelease110('127.0.0.1')]);
+      const roles = { app: '', safe: '', legacy: 'SUPERUSER', admin: 'SUPERUSER', '"o""dd, $1 é"': 'SUPERUSER' };
+      for (const [name, right] of Object.entries(roles))
+        await primary.sql(
+          `SET password_encryption = 'scram-sha-256'; CREATE ROLE ${name} LOGIN ${right} PASSWORD $$${password}$$`,
+        );
+      await steps.encrypt(inputOf(primary));
+      await soon(async () => expect(await logIn(primary, '127.0.0.1', 'require', 'app')).toBe(''));
+      for (const [user, mode] of Object.entries({
+        app: 'disable',
+        safe: 'require',
+        legacy: 'disable',
+        admin: 'require',
+      })) {
+        const url = `postgres://${user}:${encodeURIComponent(password)}@127.0.0.1:${primary.port}/postgres?sslmode=${mode}`;
+        void runProgram(primary.installation, 'psql', ['-Xw', url, '-c', 'SELECT pg_sleep(300)']);
+      }
+      const sleepers = "FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
+      await soon(async () => expect(await primary.sql(`SELECT count(*) ${sleepers}`)).toBe('4'));
+      const refusal = await steps.checkClients(inputOf(primary));
+      expect(refusal.ok || String(refusal.problem.fields['clients']).split(', ').sort()).toEqual([
+        'admin from 127.0.0.1 (a superuser)',
+        'app from 127.0.0.1 (no TLS)',
+      ]);
+      await primary.sql(`SELECT pg_terminate_backend(pid) ${sleepers} AND usename IN ('app', 'admin')`);
+      await soon(async () => expect(await steps.checkClients(inputOf(primary))).toMatchObject({ ok: true }));
+      await steps.restrictClients(inputOf(primary));
+      expect(await findings(primary)).toBe('');
+      for (const user of ['admin', encodeURIComponent('o"dd, $1 é')])
+        await soon(async () => expect(await logIn(primary, '127.0.0.1', 'require', user)).toContain('rejects'));
+      expect(await logIn(primary, '127.0.0.1', 'disable', 'app')).toContain('no pg_hba.conf entry');
+      expect(await logIn(primary, '127.0.0.1', 'require', 'app')).toBe('');
+      expect(await logIn(primary, '127.0.0.1', 'disable', 'legacy')).toBe('');
+    });
   });
 
   it("names the command for rules in a file of root's", async () => {

@@ -80,10 +80,12 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
     await steps.begin({ location, resource: 'db' });
     await steps.takeOver({ location, access: { nodeAddresses: [], clientNetworks: [], setsListenAddresses: false } });
     await node.becomePrimary();
+    expect(await node.sql('SHOW ssl')).toBe('on');
     await soon(() => node.observe(patienceMs).then(() => expect(slots()).not.toEqual([])));
     await node.shutDown();
     await undo(stateDir);
     expect(slots()).toEqual([]);
+    expect(readdirSync(node.home)).not.toContain('pairbeat-tls.pem');
 
     expect(await mistakeInSettings(node.installation)).toBeUndefined();
     appendFileSync(

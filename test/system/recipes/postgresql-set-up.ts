@@ -30,7 +30,8 @@ export const postgresqlSetUps: readonly Recipe[] = Object.entries({ refusals, un
   }),
 );
 
-const clientTable = "create role client login superuser password 'client'; create table ledger (number int)";
+const clientTable =
+  "create role client login password 'client'; create table ledger (number int); grant all on ledger to client";
 const psql = 'runuser -u postgres -- psql';
 
 async function withData(site: Site): Promise<void> {

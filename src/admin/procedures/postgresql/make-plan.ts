@@ -33,6 +33,9 @@ export const resourceWithAddress = ({ cluster }: StatusReport, ip: string): Clus
 
 export async function makePlan(pair: Pair, situation: Situation): Promise<Result<AddPlan>> {
   const { request, cib, surveys, database } = situation;
+  // An earlier release would leave its server without TLS, which the other replica then refuses.
+  const [build, otherBuild = build] = Object.values(situation.status.upgrade?.builds ?? {});
+  if (build !== otherBuild) return failure('upgrade-releases-differ', { node: surveys[1].networks.name });
   const data = database === undefined ? chooseData(cib, surveys, request.cluster) : chooseConversion(database, surveys);
   if (!data.ok) return data;
   const constraints = database === undefined ? '' : rulesOnFormerAttributes(cib, database).join(', ');

@@ -6,6 +6,7 @@ import { setHealthFailover } from '../../health-failover.ts';
 import { chooseRequests, nodeAsker, storeRequests } from '../../requests.ts';
 import { setUnitGuard } from '../../unit-guard.ts';
 import { addAlertTask } from '../alerts/tasks.ts';
+import { encryptDatabases } from '../postgresql/encrypt.ts';
 import { readSetting, replaceSetting } from '../rehearsal/setting.ts';
 import { runTask, type TaskParts } from '../runner/run-task.ts';
 import { localNode } from '../witness/local-node.ts';
@@ -73,5 +74,10 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
     effect:
       'each node sends a test mail, and keeps the former setting if that fails. To decline: pairbeat add alert ADDRESS --smtp HOST --smtp-tls opportunistic',
     turnOn: (parts) => runTask(addAlertTask, { targets: [], tests: false }, { ...parts, ...confirmed }),
+  },
+  database: {
+    effect:
+      'the replica reconnects with TLS. The rule for clients that Pairbeat has added then requires TLS and refuses superusers, unless such a client is connected. A client that is not connected now cannot be checked.',
+    turnOn: encryptDatabases,
   },
 };

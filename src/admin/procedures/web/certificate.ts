@@ -39,12 +39,17 @@ function timeOf(ms: number): Buffer {
 }
 
 /** The certificate is no authority, so a browser that trusts it trusts only these names. */
-export function makeKeyPair(names: readonly string[], nowMs: number): KeyPair {
+export function makeKeyPair(
+  names: readonly string[],
+  nowMs: number,
+  title = selfSignedName,
+  days = validDays,
+): KeyPair {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const algorithm = sequence(oid(oids.ecdsaWithSha256));
   // OpenSSL and Firefox tell trusted certificates apart by their subjects and serial numbers, so both are unique.
   const serial = Buffer.concat([Buffer.of(1), randomBytes(15)]);
-  const subject = sequence(subjectPart(oids.commonName, `${selfSignedName} ${serial.toString('hex', 1, 5)}`));
+  const subject = sequence(subjectPart(oids.commonName, `${title} ${serial.toString('hex', 1, 5)}`));
   const alternatives = names.map((name) =>
     isIP(name) === 0
       ? der(tags.dnsName, Buffer.from(name))
@@ -61,7 +66,7 @@ export function makeKeyPair(names: readonly string[], nowMs: number): KeyPair {
     algorithm,
     subject,
     // The clock of a client may be behind.
-    sequence(timeOf(nowMs - dayMs), timeOf(nowMs + validDays * dayMs)),
+    sequence(timeOf(nowMs - dayMs), timeOf(nowMs + days * dayMs)),
     subject,
     publicKey.export({ type: 'spki', format: 'der' }),
     der(tags.extensions, sequence(...extensions)),

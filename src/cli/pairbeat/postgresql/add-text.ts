@@ -40,7 +40,9 @@ export function planText(columns: number, plan: AddPlan, steps: readonly string[
   const { cluster, origin, nodes, hosts, access } = plan;
   const row = (label: string, text: string): string => wrap(text, columns, ' '.repeat(14), `  ${label}`.padEnd(14));
   const size = origin.kind === 'new' ? 'new' : `${Math.ceil(plan.bytes / 2 ** 20)} MB`;
-  const added = access.clientNetworks.map((network) => `, and from ${network} with a password`).join('');
+  const added = access.clientNetworks
+    .map((network) => `, and from ${network} with TLS and a password, but not as a superuser`)
+    .join('');
   return [
     '\nPlan:\n',
     row('database', `PostgreSQL ${cluster.version}, cluster ${labelOf(cluster)} on ${nodes[0]} (${size})`),

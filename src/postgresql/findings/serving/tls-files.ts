@@ -1,7 +1,8 @@
 /** Checks the files that a server with `ssl = on` loads. A running server keeps its former ones if they are faulty. */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import type { Finding } from '../../../core/findings/report.ts';
+import { generatedCertificate } from '../../access/tls.ts';
 import type { Installation } from '../../server/types.ts';
 import { readText } from '../../server/user-files.ts';
 import { note, warning } from '../check.ts';
@@ -49,7 +50,9 @@ export function readTlsFiles({ user, pgdata }: Installation, values: Values): Tl
       throw new Error(`${keyFile} must belong to ${user.name} with mode 0600, or to root with mode 0640`);
     if (!values.has('ssl_passphrase_command') && !certificate.checkPrivateKey(parsed(keyFile, createPrivateKey)))
       throw new Error(`${keyFile} is not the key of ${certificateFile}`);
-    const isGenerated = own?.ino === generated?.ino && own?.dev === generated?.dev;
+    const isGenerated =
+      basename(certificateFile) === generatedCertificate ||
+      (own?.ino === generated?.ino && own?.dev === generated?.dev);
     for (const name of ['ssl_key_file', 'ssl_dh_params_file', ...(isGenerated ? ['ssl_cert_file'] : [])])
       contents.delete(name);
     const expiry = { path: certificateFile, atMs: Date.parse(certificate.validTo) };

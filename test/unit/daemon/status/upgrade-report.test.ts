@@ -80,3 +80,12 @@ it.each([
   const { configuration } = parse({ pairbeatConf: `alert_mail ops@example.com\n${lines}\n` });
   expect(report(chosenOff, {}, { configuration }).lacks).toEqual(lacks);
 });
+
+it.each([
+  ['{"revision":1}', true],
+  ['{"revision":1,"isPlain":true}', true],
+  ['{"revision":1,"isPlain":false}', false],
+])("lacks TLS for PostgreSQL if the peer's manager reports %s: %s", (message, isLacking) => {
+  const { lacks } = report(chosenOff, { [messageAttribute('db')]: message }, inputsWith(true));
+  expect(lacks.includes('database')).toBe(isLacking);
+});

@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { failure, success } from '../../../../core/base/result.ts';
-import { roleRules } from '../../../../postgresql/access/role-rules.ts';
 import { managedFileName, readConfiguration } from '../../../../postgresql/server/configuration.ts';
 import { findInstallation } from '../../../../postgresql/server/installation.ts';
 import { ServerError, unwrap } from '../../../../postgresql/server/outcome.ts';
@@ -13,6 +12,7 @@ import type { Installation } from '../../../../postgresql/server/types.ts';
 import { exists } from '../../../../postgresql/server/user-files.ts';
 import { readUnit, runProgram } from '../../init/systemd.ts';
 import { examine, valuesOf } from './clusters.ts';
+import { requireTls } from './encryption.ts';
 import { LoggedFiles, removeFile, userOf } from './files.ts';
 import { mustRun, runClusterTool, startService, stopService, syncDataVolume, unitOf } from './service.ts';
 import { listeningEverywhere, withAccessRules, withoutListenAddresses, withoutStockIncludes } from './settings-text.ts';
@@ -134,8 +134,8 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     files.edit(config, (text) => editMain(withoutStockIncludes(text)));
     files.edit(join(pgdata, 'postgresql.auto.conf'), editAuto);
     const { hbaFile } = readConfiguration(installation);
-    files.edit(hbaFile, (text) => withAccessRules(text, access, installation.version));
-    files.edit(hbaFile, (text) => roleRules(installation, replicationRole, [], true).wanted ?? text);
+    files.edit(hbaFile, (text) => withAccessRules(text, access, installation.version, user.name));
+    requireTls(installation, replicationRole, files);
     // The agent creates its slots and these two files.
     noteChange(stateDir, { kind: 'slots', location });
     files.remember(join(dirname(config), managedFileName));

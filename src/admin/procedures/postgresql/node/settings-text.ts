@@ -1,6 +1,6 @@
 /** Edits the texts of postgresql.conf and pg_hba.conf. Repeating an edit changes nothing. */
 
-import { setUpNote as note } from '../../../../postgresql/access/role-rules.ts';
+import { setUpNote as note, withClientTls } from '../../../../postgresql/access/role-rules.ts';
 import { parseSetting } from '../../../../postgresql/server/configuration.ts';
 import { accessRules } from '../../../../postgresql/server/replication-role.ts';
 import { type Access, replicationRole } from './steps.ts';
@@ -21,16 +21,25 @@ export function admitsRemoteClients(hba: string): boolean {
 }
 
 /** The first matching rule decides. So those for replication come first, and those for clients override none. */
-export function withAccessRules(hba: string, { nodeAddresses, clientNetworks }: Access, version: number): string {
+export function withAccessRules(
+  hba: string,
+  { nodeAddresses, clientNetworks }: Access,
+  version: number,
+  superuser = 'postgres',
+): string {
   // Version 13 stores passwords as MD5 by default. This method accepts those too.
   const method = version >= 14 ? 'scram-sha-256' : 'md5';
   const first = accessRules(replicationRole, nodeAddresses).map((rule) => rule + note);
-  const last = clientNetworks.map((network) => `host all all ${network} ${method}${note}`);
+  const last = clientNetworks.flatMap((network) =>
+    withClientTls(`host all all ${network} ${method}${note}`, superuser).split('\n'),
+  );
   return textOf([...first, ...linesOf(hba).filter((line) => !first.includes(line) && !last.includes(line)), ...last]);
 }
 
-export const withoutListenAddresses = (text: string): string =>
-  textOf(linesOf(text).map((line) => (parseSetting(line)?.[0] === 'listen_addresses' ? `#${line}` : line)));
+export const withoutSettings = (text: string, names: readonly string[]): string =>
+  textOf(linesOf(text).map((line) => (names.includes(parseSetting(line)?.[0] ?? '') ? `#${line}` : line)));
+
+export const withoutListenAddresses = (text: string): string => withoutSettings(text, ['listen_addresses']);
 
 /** A server cannot bind the service address by name, because it starts before that address arrives. */
 export function listeningEverywhere(text: string): string {

@@ -19,7 +19,7 @@ it("puts replication before the administrator's rules and clients after them, on
   const access = { nodeAddresses: ['192.0.2.2'], clientNetworks: ['192.0.2.0/24'], setsListenAddresses: false };
   const edited = withAccessRules('host all all all reject', access, 17);
   expect(edited).toMatch(
-    /^host replication \w+ 192.0.2.2\/32 .*\nhost all all all reject\nhost all all 192.0.2.0\/24 scram/s,
+    /^host replication \w+ 192.0.2.2\/32 .*\nhost all all all reject\nhostssl all "postgres" 192.0.2.0\/24 reject.*\nhostssl all all 192.0.2.0\/24 scram/s,
   );
   expect(withAccessRules(edited, access, 17)).toBe(edited);
 });
