@@ -85,7 +85,11 @@ describe('npm run release', () => {
 
   it('is followed by a signing that needs no npm package, and refuses a link among the packages', () => {
     const bare = temporaryDirectory();
-    cpSync(checkout, bare, { recursive: true, filter: (path) => !path.endsWith('node_modules') });
+    cpSync(checkout, bare, {
+      recursive: true,
+      verbatimSymlinks: true,
+      filter: (path) => !path.endsWith('node_modules'),
+    });
     const packages = join(bare, 'release/packages');
     write(
       join(bare, 'release/deb/DEBIAN/control'),

@@ -50,7 +50,7 @@ const direct: Readonly<Record<string, string>> = {
     daemon/node-interfaces daemon/pid-files daemon/reload/configuration-change daemon/state/run-record
     io/agent-host/host-client io/agent-host/inventory-file io/agent-host/keepalive-timestamp
     io/agents/built-in/machine-tools io/agents/built-in/resident-tools io/agents/fallback-markers io/agents/unit-drop-in
-    io/fencing/fence-run io/files/alert-receipt io/files/attribute-files io/files/pending-attributes io/files/plain-file
+    io/fencing/fence-run io/fencing/secret-arguments io/files/alert-receipt io/files/attribute-files io/files/pending-attributes io/files/plain-file
     io/planner/last-configured io/system/listen planner/cib-server planner/permanent-files planner/query-server
     postgresql/findings/serving/comparison
     postgresql/manager/cluster-link postgresql/manager/main bin/readiness-check daemon/readiness/node-readiness
