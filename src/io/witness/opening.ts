@@ -15,8 +15,8 @@ import { recordKey } from './etcd/record.ts';
 import { Connection } from './qnetd/connection.ts';
 
 const timeoutMs = 5000;
-/** etcd logs each client that it refuses, so a secured server is seldom asked. */
-const repeatMs = { open: 3000, secured: 600_000 };
+/** etcd logs each client that it refuses, so a secured etcd is seldom asked. */
+const repeatMs = { open: 3000, qnetd: 10_000, etcd: 600_000 };
 
 /** Returns undefined also for a server that does not answer, which the request with credentials then reports. */
 export async function findOpening(
@@ -61,7 +61,7 @@ export function watchOpening(
   return (answer) => {
     if (!answer.ok) dueMs = 0;
     else if (performance.now() >= dueMs) {
-      dueMs = performance.now() + repeatMs.secured;
+      dueMs = performance.now() + repeatMs[configuration.kind];
       const read = readCredentials(configuration.credentialsDirectory);
       void findOpening(configuration, read.ok ? read.value.files['ca.pem'] : undefined, options).then((problem) => {
         isOpen = problem !== undefined;

@@ -14,7 +14,7 @@ export const adminPassword: string = 'secret-of-admin';
 
 const packages: readonly string[] = [
   ...['nginx-light', 'curl', 'openssh-server', 'openssh-client', 'sudo'],
-  ...['firewalld', 'netbase', 'etcd-server', 'keepalived'],
+  ...['firewalld', 'netbase', 'etcd-server', 'openssl', 'keepalived'],
 ];
 /** Everything that init, the daemon or a case changes on the disk. */
 const changingPaths: readonly string[] = [

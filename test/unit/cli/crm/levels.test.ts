@@ -207,7 +207,7 @@ it('sets up the first node of a pair', async () => {
   expect(readFileSync(join(files, 'ha.cf'), 'utf8')).toMatch(
     /^node alpha beta\nbcast eth0\nbcast eth1\n[\s\S]*^crm respawn$/m,
   );
-  expect(readFileSync(join(files, 'authkeys'), 'utf8')).toMatch(/^auth 1\n1 sha256 \S{20,}/m);
+  expect(readFileSync(join(files, 'authkeys'), 'utf8')).toMatch(/^auth 1\n1 aes256gcm \S{20,}/m);
   expect((await crm('cluster init -N beta -i eth0')).code).toBe(108);
   // These are the options of crmsh. The former ha.cf is kept as a backup.
   expect((await crm('cluster init --yes --name web --node alpha --node gamma')).code).toBe(0);
