@@ -82,9 +82,10 @@ export const webServerMessages = {
   'web-busy': { what: 'The server has too many open pages or requests.', advice: 'Try again in a moment.' },
   'web-fault': { what: 'The server has failed to answer this request.', advice: 'Its log has the error. Report it.' },
   'web-page-missing': {
-    what: 'The file {path} of the web page cannot be read.',
+    what: 'The file {name} of the web page cannot be read.',
     advice: 'Install Pairbeat again. In a source tree, run "npm run build".',
   },
+  'web-state-unknown': { what: 'This node reports no state.', advice: 'Sign in to see the reason.' },
   'web-daemon-silent': {
     what: 'The heartbeat daemon on this node has stopped answering.',
     meaning: 'It is hung or overloaded, and the peer may take over.',

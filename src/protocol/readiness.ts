@@ -44,6 +44,7 @@ export const findingCodes = {
   failingCheck: 'check',
   rehearsal: 'rehearsal',
   acceptedGaps: 'accepted-gaps',
+  openPage: 'open-page',
 } as const;
 
 /** The findings with these codes quote a failure. The text of every other one has its own remedy. */

@@ -12,6 +12,8 @@ export interface WebSettings {
   /** The file of accounts. Unless it is required, it may be missing, or appear later. */
   readonly users?: { readonly file: string; readonly isRequired: boolean };
   readonly hasActions?: boolean;
+  /** A visitor without an account gets only the verdict and the serving nodes. */
+  readonly isPrivate?: boolean;
   readonly tls?: { readonly certificateFile: string; readonly keyFile: string };
   /** The names that the `Host` header may have, beside addresses and the names of this machine and its certificate. */
   readonly hosts?: readonly string[];

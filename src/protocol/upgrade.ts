@@ -9,6 +9,7 @@ export const featureNames = {
   witness: 'authentication at the witness',
   mail: 'verified TLS for alert mails',
   database: 'TLS for PostgreSQL',
+  web: "the sign-in for the web page's status and metrics",
 } as const;
 
 export type Feature = keyof typeof featureNames;

@@ -20,6 +20,7 @@
  *   POST   api/demo                   `{ button: string }`, only in `pairbeat demo --web`, answered with `{}`
  */
 import type { HistoryEvent } from '../core/journal/history/event.ts';
+import type { Verdict } from './cluster-model.ts';
 import type { StatusReport } from './status.ts';
 
 export const tokenHeader = 'x-pairbeat-token';
@@ -52,6 +53,8 @@ export interface NodeView {
   /** The age of `status`. */
   readonly ageMs: number;
   readonly problem?: Refusal;
+  /** It replaces `status` for a visitor of a private page who has not signed in. */
+  readonly summary?: Pick<Verdict, 'state' | 'canFailOver'> & { readonly serving: readonly string[] };
 }
 
 export interface LinkQuality {

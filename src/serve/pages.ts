@@ -15,6 +15,8 @@ export interface PageRequest extends MetricSettings {
   /** The time taken to read the status. */
   readonly seconds: number;
   readonly query: URLSearchParams;
+  /** Such a client of a private page gets no reasons, and no keys, which may be addresses. */
+  readonly isStranger?: boolean;
 }
 
 export interface PageResponse {
@@ -34,23 +36,23 @@ export const pages: Readonly<Record<string, (request: PageRequest) => PageRespon
 };
 
 /** Returns 200 as long as clients are served. Warnings appear only in the body. */
-function healthPage({ status }: PageRequest): PageResponse {
+function healthPage({ status, isStranger }: PageRequest): PageResponse {
   if (status === undefined) {
-    const reasons = ['the heartbeat daemon on this node does not respond'];
+    const reasons = isStranger ? [] : ['the heartbeat daemon on this node does not respond'];
     return jsonResponse(503, { state: 'down', reasons, canFailOver: false });
   }
-  const health = healthOf(status);
+  const health = { ...healthOf(status), ...(isStranger && { reasons: [] }) };
   const { canFailOver } = modelOf(status).verdict;
   return jsonResponse(health.state === 'down' ? 503 : 200, { node: status.node, ...health, canFailOver });
 }
 
-function primaryPage({ status, query }: PageRequest): PageResponse {
+function primaryPage({ status, query, isStranger }: PageRequest): PageResponse {
   const instance = query.get('instance') ?? 'promoted';
   if (instance !== 'promoted' && instance !== 'any')
     return jsonResponse(400, { error: 'instance must be promoted or any' });
   if (status === undefined) return jsonResponse(503, { primary: false, groups: [] });
   const answer = primaryOf(status, query.get('group') ?? undefined, instance);
-  return jsonResponse(answer.primary ? 200 : 503, { node: status.node, ...answer });
+  return jsonResponse(answer.primary ? 200 : 503, { node: status.node, ...answer, ...(isStranger && { groups: [] }) });
 }
 
 export function jsonResponse(code: number, body: object): PageResponse {

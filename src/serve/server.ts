@@ -14,9 +14,10 @@ import { failure, type Result, success } from '../core/base/result.ts';
 import { statusFor } from '../protocol/public-view.ts';
 import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { StatusReport } from '../protocol/status.ts';
-import { jsonResponse, type PageResponse, pages } from './pages.ts';
+import { jsonResponse, type PageRequest, type PageResponse, pages } from './pages.ts';
 import { divertPlainHttp, lossOf, type SharedPort, sharePort } from './shared-port.ts';
 import { streamsMax } from './web/event-streams.ts';
+import { sendResult } from './web/http.ts';
 import { checkSignIn, loadCredentials, type Tls, type WebOptions } from './web/options.ts';
 import { isWebPath, WebServer } from './web/web-server.ts';
 
@@ -69,7 +70,11 @@ export async function serve(options: ServeOptions): Promise<Result<RunningServer
   const web = new WebServer({ ...options, hosts }, address, credentials.value);
   const handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const url = urlOf(request);
-    return isWebPath(url.pathname) ? web.respond(request, response, url) : answer(request, response, read, options);
+    if (isWebPath(url.pathname)) return web.respond(request, response, url);
+    const admitted = await web.access.admit(request);
+    if (admitted.ok || url.pathname !== '/metrics')
+      return answer(request, response, read, { ...options, isStranger: !admitted.ok });
+    sendResult(response.setHeader('www-authenticate', 'Basic realm="Pairbeat", charset="UTF-8"'), admitted);
   };
   server.on('request', (request, response) => void handle(request, response).catch(() => response.destroy()));
   let loss: string | undefined;
@@ -106,6 +111,8 @@ function createLimitedServer(tls: Tls | undefined): Server | TlsServer {
   return server;
 }
 
+type PageSettings = Pick<PageRequest, 'metricLabels' | 'isStranger'>;
+
 interface StatusSample {
   readonly status: Result<StatusReport>;
   /** How long the daemon took to answer, which `/metrics` reports as the scrape duration. */
@@ -140,7 +147,7 @@ async function respond(
   request: IncomingMessage,
   url: URL,
   read: () => Promise<StatusSample>,
-  { metricLabels }: MetricSettings,
+  settings: PageSettings,
 ): Promise<PageResponse> {
   // OPTIONS is answered like GET, because HAProxy's health checks use it by default.
   if (request.method !== 'GET' && request.method !== 'HEAD' && request.method !== 'OPTIONS')
@@ -148,7 +155,7 @@ async function respond(
   const page = pages[url.pathname];
   if (page === undefined) return jsonResponse(404, { error: 'there is no such page', pages: Object.keys(pages) });
   const { status, seconds } = await read();
-  return page({ status: status.ok ? status.value : undefined, seconds, query: url.searchParams, metricLabels });
+  return page({ ...settings, status: status.ok ? status.value : undefined, seconds, query: url.searchParams });
 }
 
 const urlOf = ({ url = '/' }: IncomingMessage): URL => new URL(url, 'http://node');
@@ -157,7 +164,7 @@ async function answer(
   request: IncomingMessage,
   response: ServerResponse,
   read: () => Promise<StatusSample>,
-  settings: MetricSettings,
+  settings: PageSettings,
 ): Promise<void> {
   // Request bodies are discarded.
   request.resume();

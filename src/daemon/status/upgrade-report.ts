@@ -8,6 +8,7 @@ import { hostFiles } from '../../io/agent-host/host-files.ts';
 import { recordedHost } from '../../io/agent-host/host-launch.ts';
 import { installedBuild } from '../../io/files/installed-build.ts';
 import { messageAttribute } from '../../protocol/postgresql.ts';
+import { findingCodes } from '../../protocol/readiness.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { type Feature, featureNames } from '../../protocol/upgrade.ts';
 import { servicesOf } from '../requests/services.ts';
@@ -43,7 +44,7 @@ const hasOutdatedManager = (node: NodeState, attributes: ReadonlyMap<string, str
 
 export function upgradeReport(
   node: NodeState,
-  { unitGuard, rehearsal, isWitnessOpen, configuration, transport }: Partial<StatusInputs & Pick<Engine, 'transport'>>,
+  { unitGuard, rehearsal, readiness, isWitnessOpen, configuration, transport }: Partial<StatusInputs & Pick<Engine, 'transport'>>,
 ): Pick<StatusReport, 'upgrade'> {
   const { attributes, options, peer } = node;
   if (!attributes.hidden.has(buildAttribute)) return {};
@@ -72,6 +73,7 @@ export function upgradeReport(
     mail: configuration?.alerting.isUnverifiedByDefault === true,
     // A manager of release 1.3.0 does not report this.
     database: nodes.some(({ published }) => managersOf(node, published).some(({ isPlain = true }) => isPlain)),
+    web: readiness?.some(({ findings }) => findings.some(({ code }) => code === findingCodes.openPage)) === true,
   };
   const lacks = (Object.keys(isLacking) as Feature[]).filter((feature) => isLacking[feature]);
   const outdated = nodes.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])).sort();

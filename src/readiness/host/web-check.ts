@@ -1,8 +1,8 @@
-/** Notes that the page from `pairbeat add web` does not run, or that clients would refuse its certificate. */
+/** Notes that the page from `pairbeat add web` does not run, is open to everyone, or that clients would refuse its certificate. */
 import { X509Certificate } from 'node:crypto';
 import { join } from 'node:path';
 import { orElse } from '../../io/health/kernel-files.ts';
-import type { ReadinessFinding } from '../../protocol/readiness.ts';
+import { findingCodes, type ReadinessFinding } from '../../protocol/readiness.ts';
 import { renewalMs, selfSignedName, webFiles } from '../../protocol/web-setup.ts';
 import type { Check } from '../check.ts';
 import { propertyOf, showUnits, type UnitProperties } from '../unit-properties.ts';
@@ -45,11 +45,18 @@ export function stoppedPageFindings(properties: UnitProperties): ReadinessFindin
   return isRunning(properties) || isStarting ? [] : [{ level: 'note', subject: unit, text }];
 }
 
+export function openPageFindings(settings: string): ReadinessFinding[] {
+  const text = 'The web page shows its status and metrics without a sign-in. Run "pairbeat upgrade" to close it.';
+  return /^[^#\n]*--private\b/m.test(settings) ? [] : [{ level: 'note', code: findingCodes.openPage, text }];
+}
+
 export const webCheck: Check = {
   name: 'web',
   async run({ directories: { haDir }, clusterAddresses, heartbeatUnit }) {
-    const hasPage = heartbeatUnit !== undefined && textOf(join(haDir, webFiles.environment)) !== '';
+    const settings = textOf(join(haDir, webFiles.environment));
+    const hasPage = heartbeatUnit !== undefined && settings !== '';
     const stopped = (await showUnits(hasPage ? [unit] : [])).flatMap(stoppedPageFindings);
-    return { checked: [], findings: [...stopped, ...certificateFindings(haDir, clusterAddresses)] };
+    const open = hasPage && stopped.length === 0 ? openPageFindings(settings) : [];
+    return { checked: [], findings: [...stopped, ...open, ...certificateFindings(haDir, clusterAddresses)] };
   },
 };

@@ -1,12 +1,13 @@
 /**
- * Decides what the sender of a request may do, and signs users in and out. Everybody sees the public status. Details
- * need a sign-in, unless the server listens on loopback and has no file of accounts. Actions always need one.
+ * Decides what the sender of a request may do, and signs users in and out. Everybody sees the public status, unless
+ * the page is private. Details need a sign-in, except on loopback without a file of accounts. Actions always need one.
  */
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { hasProof } from '../../client/peer-proof.ts';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
-import { accountNameOf, passwordLength } from '../../protocol/web-accounts.ts';
+import { type Account, accountNameOf, passwordLength } from '../../protocol/web-accounts.ts';
 import { type PageSession, type SignIn, tokenHeader } from '../../protocol/web-api.ts';
 import type { AccountsReading } from './account-file.ts';
 import type { AuditLog } from './audit-log.ts';
@@ -21,6 +22,8 @@ export interface AccessOptions {
   readonly isDemo: boolean;
   readonly hasTls: boolean;
   readonly hasActions: boolean;
+  readonly isPrivate: boolean;
+  readonly peerCertificateFile: string | undefined;
   /** Whether the server itself has the rights of `haclient`. */
   readonly hasRights: () => boolean;
   readonly log: AuditLog;
@@ -34,6 +37,9 @@ export interface Visitor {
   readonly noDetails: Problem | undefined;
   readonly noActions: Problem | undefined;
 }
+
+/** How much of a node's status the sender of a request receives. */
+export type Extent = 'summary' | 'public' | 'details';
 
 const parseSignIn: JsonParser<SignIn> = jsonParser({
   type: 'object',
@@ -73,6 +79,24 @@ export class Access {
     return this.#visitorWith(session, reading);
   }
 
+  extentOf(request: IncomingMessage): Extent {
+    const { session, noDetails } = this.visitorOf(request);
+    if (noDetails === undefined) return 'details';
+    return !this.#options.isPrivate || session || hasProof(request, this.#options.peerCertificateFile)
+      ? 'public'
+      : 'summary';
+  }
+
+  /** Decides on the metrics and the reasons of `/health`. A program sends an account's password with each request. */
+  async admit(request: IncomingMessage): Promise<Result<unknown>> {
+    if (this.extentOf(request) !== 'summary') return success(undefined);
+    const encoded = /^Basic +(\S+)$/i.exec(request.headers.authorization ?? '')?.[1] ?? '';
+    const [, user, password = ''] = /^([^:]{1,100}):(.*)$/s.exec(Buffer.from(encoded, 'base64').toString()) ?? [];
+    return user === undefined
+      ? failure('web-sign-in-needed')
+      : this.#check(request, { user, password }, 'checkRepeated');
+  }
+
   /** Notes that a person is at the page. What the page loads by itself does not keep a session alive. */
   noteUse({ session }: Visitor): void {
     if (session !== undefined) this.#sessions.use(session);
@@ -81,24 +105,14 @@ export class Access {
   async signIn(request: IncomingMessage, response: ServerResponse): Promise<Result<PageSession>> {
     const body = await readBody(request, parseSignIn);
     if (!body.ok) return body;
-    const name = accountNameOf(body.value.user);
-    const from = addressOf(request);
-    const reading = this.#options.readAccounts();
-    const { noSignIn, session: previous } = this.visitorOf(request);
-    const account = reading.ok ? reading.value?.find((known) => known.name === name) : undefined;
-    const checked: Awaited<ReturnType<PasswordCheck['check']>> =
-      noSignIn === undefined
-        ? await this.#passwords.check({ name, password: body.value.password, from, account })
-        : { ok: false, problem: noSignIn };
-    if (!checked.ok) {
-      this.#logRefusal(name, from, checked.problem.code);
-      return checked;
-    }
+    const { session: previous } = this.visitorOf(request);
+    const checked = await this.#check(request, body.value, 'check');
+    if (!checked.ok) return checked;
     if (previous !== undefined) this.#sessions.end(previous);
     const session = this.#sessions.begin(checked.value);
-    this.#options.log('sign-in', { user: name, from, role: checked.value.role });
+    this.#options.log('sign-in', { user: checked.value.name, from: addressOf(request), role: checked.value.role });
     this.#setCookie(request, response, session.id);
-    return success(pageSessionOf(this.#visitorWith(session, reading)));
+    return success(pageSessionOf(this.#visitorWith(session, this.#options.readAccounts())));
   }
 
   signOut(request: IncomingMessage, response: ServerResponse): Result<PageSession> {
@@ -112,13 +126,28 @@ export class Access {
     return success(pageSessionOf(this.visitorOf(request)));
   }
 
+  async #check(
+    request: IncomingMessage,
+    { user, password }: SignIn,
+    how: keyof PasswordCheck,
+  ): Promise<Result<Account>> {
+    const [name, from, reading] = [accountNameOf(user), addressOf(request), this.#options.readAccounts()];
+    const noSignIn = this.#whyNoSignIn(reading);
+    const account = reading.ok ? reading.value?.find((known) => known.name === name) : undefined;
+    const checked: Result<Account> = noSignIn
+      ? { ok: false, problem: noSignIn }
+      : await this.#passwords[how]({ name, password, from, account });
+    if (!checked.ok) this.#logRefusal(name, from, checked.problem.code);
+    return checked;
+  }
+
   #visitorWith(session: Session | undefined, reading: AccountsReading): Visitor {
-    const { isLoopback, isDemo, hasActions, hasRights } = this.#options;
+    const { isLoopback, isDemo, isPrivate, hasActions, hasRights } = this.#options;
     const noSignIn = this.#whyNoSignIn(reading);
     const noRights = hasRights() ? undefined : problem('web-rights-missing');
     const noSession = session === undefined ? (noSignIn ?? problem('web-sign-in-needed')) : undefined;
     // A file that is empty or unreadable keeps the details closed: removing the last account must not publish them.
-    const isOpen = isLoopback && (isDemo || (reading.ok && reading.value === undefined));
+    const isOpen = isLoopback && !isPrivate && (isDemo || (reading.ok && reading.value === undefined));
     const noRole = session?.account.role === 'operator' ? undefined : problem('web-viewer-only');
     return {
       session,

@@ -4,9 +4,11 @@
  */
 import type { ServerResponse } from 'node:http';
 import { failure } from '../../core/base/result.ts';
+import { modelOf } from '../../protocol/model-of-status.ts';
 import { statusFor } from '../../protocol/public-view.ts';
 import type { NodeView, PageView } from '../../protocol/web-api.ts';
-import { securityHeaders, sendResult } from './http.ts';
+import type { Extent } from './access.ts';
+import { refusalOf, securityHeaders, sendResult } from './http.ts';
 import { LiveView, type LiveViewOptions } from './live-view.ts';
 
 /** The server allows this many connections on top of those for other requests. */
@@ -15,7 +17,7 @@ export const streamsMax = 32;
 interface Stream {
   readonly response: ServerResponse;
   /** Asked for each view, because a session can end while its stream is open. */
-  readonly hasDetails: () => boolean;
+  readonly extent: () => Extent;
   /** Runs while the reader has not taken the last event. */
   stuckTimer?: NodeJS.Timeout | undefined;
   hasMissedView?: boolean;
@@ -32,9 +34,9 @@ export class EventStreams {
     this.#stuckMs = stuckMs;
   }
 
-  open(response: ServerResponse, hasDetails: () => boolean): void {
+  open(response: ServerResponse, extent: () => Extent): void {
     if (this.#streams.size >= streamsMax) return sendResult(response, failure('web-busy'));
-    const stream: Stream = { response, hasDetails };
+    const stream: Stream = { response, extent };
     this.#streams.add(stream);
     response.setTimeout(0);
     // The last header keeps nginx, as a proxy, from collecting the events.
@@ -58,13 +60,13 @@ export class EventStreams {
   #send(view: PageView | undefined, streams: Iterable<Stream>): void {
     if (view === undefined) return;
     // Each form of the event is encoded once, for all pages.
-    const events = new Map<boolean, Buffer>();
+    const events = new Map<Extent, Buffer>();
     for (const stream of streams) {
       stream.hasMissedView = stream.stuckTimer !== undefined;
       if (stream.hasMissedView) continue;
-      const hasDetails = stream.hasDetails();
-      const event = events.get(hasDetails) ?? eventOf(hasDetails ? view : publicPageView(view));
-      events.set(hasDetails, event);
+      const extent = stream.extent();
+      const event = events.get(extent) ?? eventOf(pageViews[extent](view));
+      events.set(extent, event);
       if (!stream.response.write(event)) stream.stuckTimer = setTimeout(() => this.#forget(stream), this.#stuckMs);
     }
   }
@@ -87,6 +89,22 @@ const publicPageView = (view: PageView): PageView => ({
   ...(view.demo && view.peer && { peer: publicNodeView(view.peer) }),
   revision: `${view.revision}-public`,
 });
+
+const pageViews: Readonly<Record<Extent, (view: PageView) => PageView>> = {
+  details: (view) => view,
+  public: publicPageView,
+  summary: ({ nowMs, own }) => ({ nowMs, own: nodeSummary(own), areViewsApart: false, links: [], revision: 'summary' }),
+};
+
+/** The problem is always the same, because the real one may name a path. */
+export function nodeSummary({ status, ageMs, problem }: NodeView): NodeView {
+  if (status === undefined || problem) return { ageMs, problem: refusalOf({ code: 'web-state-unknown', fields: {} }) };
+  const { verdict, resources } = modelOf(status);
+  // A plain clone runs on both nodes, so it counts only where there is nothing else to go by.
+  const exclusive = resources.filter(({ clone, promotable }) => clone === undefined || promotable);
+  const serving = new Set((exclusive.length > 0 ? exclusive : resources).flatMap(({ servingOn }) => servingOn));
+  return { ageMs, summary: { state: verdict.state, canFailOver: verdict.canFailOver, serving: [...serving].sort() } };
+}
 
 /** A server with the rights of `haclient` gets details from the daemon, which it must not pass to everybody. */
 export const publicNodeView = (view: NodeView): NodeView =>

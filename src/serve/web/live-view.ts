@@ -7,14 +7,13 @@ import type { StatusReport } from '../../protocol/status.ts';
 import type { DemoView, PageView } from '../../protocol/web-api.ts';
 import { type DaemonExtras, daemonSource } from './daemon-feed.ts';
 import { NodeFeed } from './node-feed.ts';
-import { peerSource } from './peer-feed.ts';
+import { type PeerTls, peerSource } from './peer-feed.ts';
 import { viewComparison } from './view-comparison.ts';
 
-export interface LiveViewOptions {
+export interface LiveViewOptions extends PeerTls {
   /** The run directory of this node, or in the demo those of both nodes. */
   readonly runDirs: readonly string[];
   readonly peer: URL | undefined;
-  readonly peerCertificateFile?: string | undefined;
   readonly demoView: (() => DemoView) | undefined;
 }
 
@@ -54,11 +53,7 @@ export class LiveView {
     });
     if (options.peer !== undefined) {
       this.#remote = new NodeFeed(onUpdate);
-      void peerSource(
-        options.peer,
-        () => this.#locals[0]?.feed.view.status,
-        options.peerCertificateFile,
-      )(this.#remote, signal);
+      void peerSource(options.peer, () => this.#locals[0]?.feed.view.status, options)(this.#remote, signal);
     }
     const intervalMs = options.demoView === undefined ? viewIntervalMs : demoIntervalMs;
     this.#ticker = setInterval(() => this.#update('always'), intervalMs);

@@ -93,9 +93,9 @@ function readKey(path: string, credentials: string | undefined): Buffer {
 }
 
 /** `address` is the one that the server has bound. */
-export function checkSignIn({ users, hasActions, tls }: WebSettings, address: string): Result<void> {
-  if (hasActions !== true && users?.isRequired !== true) return success(undefined);
-  const option = hasActions === true ? '--actions' : '--users';
+export function checkSignIn({ users, hasActions, isPrivate, tls }: WebSettings, address: string): Result<void> {
+  if (!hasActions && !isPrivate && !users?.isRequired) return success(undefined);
+  const option = hasActions ? '--actions' : isPrivate ? '--private' : '--users';
   if (!isLoopback(address) && tls === undefined) return failure('web-option-needs-tls', { option, address });
   const accounts = accountReader(users?.file)();
   if (!accounts.ok) return accounts;

@@ -2,6 +2,7 @@
  * Checks passwords, and limits how fast they can be guessed. One is hashed at a time and few may wait, which bounds the
  * memory and the processor time that strangers can cost a node.
  */
+import { hash } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type Account, isPasswordOf } from '../../protocol/web-accounts.ts';
@@ -18,6 +19,7 @@ const windowMs = 5 * 60_000;
 /** The failures allowed in a window. One address alone cannot use up those of an account, and so lock its owner out. */
 const failuresMax = { nameAtAddress: 5, address: 20, name: 50 } as const;
 const waitingMax = 4;
+const remembered = { clientsMax: 1000, missesMax: 100 } as const;
 
 interface Failure {
   readonly name: string;
@@ -29,6 +31,8 @@ export class PasswordCheck {
   readonly #nowMs: () => number;
   /** Oldest first. Each has cost a hash, so a window holds a few thousand at most. */
   #failures: Failure[] = [];
+  /** The digest of the last correct password, by name and address. */
+  readonly #clients = new Map<string, { readonly digest: string; misses: number }>();
   #waiting = 0;
   #lastTurn: Promise<unknown> = Promise.resolve();
 
@@ -46,6 +50,22 @@ export class PasswordCheck {
     if (!(await this.#hashInTurn(account, password)) || account === undefined) return failure('web-sign-in-refused');
     this.#failures = this.#failures.filter((failed) => failed.name !== name || failed.from !== from);
     return success(account);
+  }
+
+  /**
+   * A client that repeats its correct password costs no hash, and passes the limits that strangers have reached. That
+   * would let others at its address guess freely, so their wrong passwords end it.
+   */
+  async checkRepeated(attempt: SignInAttempt): Promise<Result<Account>> {
+    const { name, password, from, account } = attempt;
+    const [client, digest] = [`${name} ${from}`, hash('sha256', `${account?.key} ${password}`)];
+    const known = this.#clients.get(client);
+    if (account !== undefined && known?.digest === digest) return success(account);
+    if (known !== undefined && ++known.misses >= remembered.missesMax) this.#clients.delete(client);
+    const checked = await this.check(attempt);
+    if (checked.ok) this.#clients.set(client, { digest, misses: 0 });
+    if (this.#clients.size > remembered.clientsMax) this.#clients.delete(this.#clients.keys().next().value!);
+    return checked;
   }
 
   #waitMs(name: string, from: string): number {

@@ -1,16 +1,23 @@
 /** Reads `api/status` of the peer's server (`--peer`) once a second, within limits of time and size. */
 import { X509Certificate } from 'node:crypto';
-import { get as getHttp, type IncomingMessage } from 'node:http';
-import { Agent, get as getHttps } from 'node:https';
+import { type IncomingMessage, request as requestHttp } from 'node:http';
+import { Agent, request as requestHttps } from 'node:https';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { TLSSocket } from 'node:tls';
 import { inputBytesMax, readBounded } from '../../client/bounded-input.ts';
+import { endWithProof } from '../../client/peer-proof.ts';
 import { answerJsonLimits, withJsonLimits } from '../../core/base/json-limits.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import type { NodeView } from '../../protocol/web-api.ts';
 import type { FeedSource } from './node-feed.ts';
 import { parseNodeView } from './peer-schema.ts';
+
+export interface PeerTls {
+  readonly peerCertificateFile?: string | undefined;
+  /** The key of this server's own certificate. */
+  readonly key?: Buffer | undefined;
+}
 
 const intervalMs = 1000;
 /** This is longer than the peer's server waits for a hung daemon, so that its reason arrives. */
@@ -22,11 +29,11 @@ const answerBytesMax = 2 * 1024 * 1024;
 const pinningAgent = new Agent({ keepAlive: true, maxCachedSessions: 0, rejectUnauthorized: false });
 
 /** `ownStatus` tells which node the peer should be. */
-export function peerSource(page: URL, ownStatus: () => StatusReport | undefined, certificateFile?: string): FeedSource {
+export function peerSource(page: URL, ownStatus: () => StatusReport | undefined, tls: PeerTls): FeedSource {
   const url = new URL('api/status', page.href.replace(/\/?$/, '/'));
   return async (feed, signal) => {
     while (!signal.aborted) {
-      const read = await readView(url, certificateFile, signal);
+      const read = await readView(url, tls, signal);
       const view = read.ok ? checkNode(read.value, ownStatus(), url) : read;
       if (view.ok) feed.set(view.value);
       else if (!signal.aborted) feed.fail(view.problem);
@@ -53,7 +60,7 @@ function checkCertificate(socket: TLSSocket, file: string): void {
 /** Redirects are not followed, so the server connects only to the address that it was given. */
 async function readView(
   url: URL,
-  certificateFile: string | undefined,
+  { peerCertificateFile: certificateFile, key }: PeerTls,
   stopped: AbortSignal,
 ): Promise<Result<NodeView>> {
   const unusable = (reason: string): Result<never> => failure('web-peer-unusable', { url: url.href, reason });
@@ -64,7 +71,8 @@ async function readView(
   try {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = { signal: limit.signal, ...(certificateFile !== undefined && { agent: pinningAgent }) };
-      (url.protocol === 'https:' ? getHttps : getHttp)(url, options, resolve).on('error', reject);
+      const send = url.protocol === 'https:' ? requestHttps : requestHttp;
+      endWithProof(send(url, options, resolve).on('error', reject), key);
     });
     if (certificateFile !== undefined) checkCertificate(response.socket as TLSSocket, certificateFile);
     const chunks: Buffer[] = [];
@@ -78,6 +86,7 @@ async function readView(
     if (response.statusCode === 404) return unusable('it has no web page there, as in an earlier release of Pairbeat');
     if (response.statusCode !== 200) return unusable(`its HTTP status is ${response.statusCode}`);
     const view = withJsonLimits(parseNodeView, answerJsonLimits)(Buffer.concat(chunks).toString('utf8'));
+    if (view.ok && view.value.summary) return unusable("that server needs this one's certificate in --peer-cert");
     return view.ok ? view : unusable(view.problem.kind === 'syntax' ? 'it is not JSON' : view.problem.reason);
   } catch (error) {
     const reason = limit.signal.aborted ? `no answer within ${timeoutMs} ms` : (error as Error).message;

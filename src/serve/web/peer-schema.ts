@@ -70,6 +70,6 @@ const status = object(
 export const parseNodeView: JsonParser<NodeView> = jsonParser<JSONSchema, NodeView>({
   allOf: [
     object({ ageMs: { type: 'number', minimum: 0 } }, { status, problem: object({ code: text, text, advice: text }) }),
-    { anyOf: [object({ status: true }), object({ problem: true })] },
+    { anyOf: [object({ status: true }), object({ problem: true }), object({ summary: true })] },
   ],
 });

@@ -17,8 +17,7 @@ export const staticFiles: ReadonlyMap<string, StaticFile> = new Map([
 ]);
 
 export async function sendFile(response: ServerResponse, directory: string, { name, type }: StaticFile): Promise<void> {
-  const path = join(directory, name);
-  const bytes = await readFile(path).catch(() => undefined);
-  if (bytes === undefined) return sendResult(response, failure('web-page-missing', { path }));
+  const bytes = await readFile(join(directory, name)).catch(() => undefined);
+  if (bytes === undefined) return sendResult(response, failure('web-page-missing', { name }));
   response.writeHead(200, { ...securityHeaders, 'content-type': `${type}; charset=utf-8` }).end(bytes);
 }

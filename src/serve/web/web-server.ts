@@ -13,7 +13,7 @@ import { accountReader } from './account-file.ts';
 import { type AuditLog, createAuditLog } from './audit-log.ts';
 import { commandRoutes } from './command-routes.ts';
 import { createPageCommands, type PageCommands } from './commands/index.ts';
-import { EventStreams, publicNodeView } from './event-streams.ts';
+import { EventStreams, nodeSummary, publicNodeView } from './event-streams.ts';
 import { isDenial, readBody, refusalOf, sendResult } from './http.ts';
 import { LocalDaemons } from './local-daemons.ts';
 import { type Credentials, type DemoHook, isLoopback, type WebOptions } from './options.ts';
@@ -39,7 +39,7 @@ export class WebServer {
   readonly #options: WebOptions;
   readonly #hosts: KnownHosts;
   readonly #log: AuditLog;
-  readonly #access: Access;
+  readonly access: Access;
   readonly #streams: EventStreams;
   readonly #routes: Routes;
   readonly #mayLogRefusal = createRefusalBudget(() => performance.now());
@@ -54,24 +54,26 @@ export class WebServer {
     this.#options = options;
     this.#hosts = { names: names.map(canonicalName), certificate: tls?.certificate };
     this.#log = createAuditLog(options.log ?? (() => undefined));
-    this.#access = new Access({
+    this.access = new Access({
       readAccounts: demoAccount === undefined ? accountReader(options.users?.file) : () => success([demoAccount]),
       isDemo: demo !== undefined,
       isLoopback: isLoopback(address),
       hasTls: tls !== undefined,
       hasActions: options.hasActions === true || demoAccount !== undefined,
+      isPrivate: options.isPrivate === true,
+      peerCertificateFile,
       hasRights: () => daemons.hasRights(),
       log: this.#log,
       nowMs: options.nowMs ?? (() => performance.now()),
     });
     this.#streams = new EventStreams(
-      { runDirs, peer, peerCertificateFile, demoView: demo && (() => demo.view()) },
+      { runDirs, peer, peerCertificateFile, key: tls?.key, demoView: demo && (() => demo.view()) },
       options.stuckMs,
     );
     this.#routes = {
-      ...sessionRoutes(this.#access),
-      ...statusRoutes(daemons),
-      ...commandRoutes({ access: this.#access, daemons, commandsOf: commandsByNode(options), log: this.#log }),
+      ...sessionRoutes(this.access),
+      ...statusRoutes(daemons, this.access),
+      ...commandRoutes({ access: this.access, daemons, commandsOf: commandsByNode(options), log: this.#log }),
       ...(demo && demoRoutes(demo)),
     };
   }
@@ -97,7 +99,7 @@ export class WebServer {
 
   #logDenial(request: IncomingMessage, path: string, problem: Problem): void {
     if (!isDenial(problem)) return;
-    const user = this.#access.visitorOf(request).session?.account.name ?? '';
+    const user = this.access.visitorOf(request).session?.account.name ?? '';
     const from = addressOf(request);
     // Sign-ins and the actions of an account have lines of their own, once they have reached their route.
     const hasOwnLine = request.method === 'POST' && (path === '/api/session' || (path === '/api/run' && user !== ''));
@@ -122,7 +124,7 @@ export class WebServer {
     if (!origin.ok) return origin;
     if (path === '/api/events') {
       if (request.method !== 'GET') return failure('web-method-wrong');
-      this.#streams.open(response, () => this.#access.visitorOf(request).noDetails === undefined);
+      this.#streams.open(response, () => this.access.extentOf(request));
       return undefined;
     }
     const route = this.#routes[`${method} ${path}`];
@@ -134,7 +136,7 @@ export class WebServer {
     this.#requests += 1;
     response.setTimeout(answerTimeoutMs);
     try {
-      return await route({ request, response, query: url.searchParams, visitor: this.#access.visitorOf(request) });
+      return await route({ request, response, query: url.searchParams, visitor: this.access.visitorOf(request) });
     } finally {
       this.#requests -= 1;
     }
@@ -159,17 +161,21 @@ function sessionRoutes(access: Access): Routes {
   };
 }
 
-function statusRoutes(daemons: LocalDaemons): Routes {
+function statusRoutes(daemons: LocalDaemons, access: Access): Routes {
   const timelines = new Map<string, TimelineReader>();
   return {
-    'GET /api/status': async ({ visitor }) => {
+    'GET /api/status': async ({ request, visitor }) => {
       const daemon = await daemons.shared();
-      if (!daemon.ok) return success({ ageMs: 0, problem: refusalOf(daemon.problem) });
-      const view = { status: daemon.value.status, ageMs: 0 };
+      const view = {
+        ageMs: 0,
+        ...(daemon.ok ? { status: daemon.value.status } : { problem: refusalOf(daemon.problem) }),
+      };
+      if (access.extentOf(request) === 'summary') return success(nodeSummary(view));
       // The peer's server passes this answer on to its own visitors, so being on loopback is not enough for details.
       return success(visitor.session === undefined ? publicNodeView(view) : view);
     },
-    'GET /api/timeline': async ({ visitor }) => {
+    'GET /api/timeline': async ({ request, visitor }) => {
+      if (access.extentOf(request) === 'summary') return failure('web-sign-in-needed');
       const daemon = await daemons.shared();
       if (!daemon.ok) return daemon;
       const { runDir, status } = daemon.value;

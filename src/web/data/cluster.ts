@@ -13,7 +13,7 @@ export interface Label {
 export const sortedNodes = ({ nodes }: ClusterModel): ClusterNode[] =>
   nodes.toSorted((left, right) => left.name.localeCompare(right.name));
 
-export function verdictLabel({ state, canFailOver }: Verdict): Label {
+export function verdictLabel({ state, canFailOver }: Pick<Verdict, 'state' | 'canFailOver'>): Label {
   if (state === 'down') return { tone: 'bad', text: 'A resource is not serving.' };
   if (state === 'ok') return { tone: 'good', text: 'The pair is serving, and can fail over.' };
   return {

@@ -14,7 +14,7 @@ import { Icon, State } from '../parts/state.tsx';
 const reasonsShown = 2;
 
 export function VerdictPanel({ live }: { readonly live: LiveView }): JSX.Element {
-  const { status, problem } = live.view?.own ?? {};
+  const { status, problem, summary } = live.view?.own ?? {};
   const { tone, text } = headline(live);
   const isCurrent = !live.isStale && problem === undefined;
   const reasons = status !== undefined && isCurrent ? modelOf(status).verdict.reasons : [];
@@ -41,6 +41,12 @@ export function VerdictPanel({ live }: { readonly live: LiveView }): JSX.Element
           </p>
         )}
         {!live.isStale && problem && <Reason text={problem.text} advice={problem.advice} />}
+        {summary && isCurrent && (
+          <Reason
+            text={`Serving: ${summary.serving.join(' and ') || 'no node'}.`}
+            advice="Sign in to see the details."
+          />
+        )}
         {shown.map(reasonOf)}
         {hidden.length > 0 && (
           <details>
@@ -58,9 +64,10 @@ export function VerdictPanel({ live }: { readonly live: LiveView }): JSX.Element
 function headline({ view, isStale }: LiveView): Label {
   if (isStale) return { tone: 'unknown', text: 'The server does not answer, so the state is unknown.' };
   if (view === undefined) return { tone: 'unknown', text: 'Connecting…' };
-  const { status, problem } = view.own;
+  const { status, problem, summary } = view.own;
   if (problem !== undefined) return { tone: 'unknown', text: 'The daemon does not answer, so the state is unknown.' };
-  return status === undefined ? { tone: 'unknown', text: 'Connecting…' } : verdictLabel(modelOf(status).verdict);
+  const verdict = status === undefined ? summary : modelOf(status).verdict;
+  return verdict === undefined ? { tone: 'unknown', text: 'Connecting…' } : verdictLabel(verdict);
 }
 
 function Age({ live: { view, receivedMs }, node }: { readonly live: LiveView; readonly node: string }): JSX.Element {

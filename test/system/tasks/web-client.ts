@@ -24,12 +24,9 @@ export async function signIn(site: Site, address: string, client: Client = {}, v
   const headers = ['-H', `origin: ${origin}`, '-H', 'content-type: application/json'];
   let last = '';
   await until(`${user} can sign in at ${origin}`, async () => {
-    const events = await run([...curl, '-m', '1.5', `${origin}/api/events`]);
-    const view = events.stdout.match(/^data: .*\}$/gm)?.at(-1) ?? '';
-    last = events.stderr + view.slice(-600);
-    if ((view.match(/"status":\{/g)?.length ?? 0) < views) return false;
     const session = await run([
       ...curl,
+      '-i',
       '-m',
       '10',
       ...headers,
@@ -38,7 +35,12 @@ export async function signIn(site: Site, address: string, client: Client = {}, v
       `${origin}/api/session`,
     ]);
     last = session.stdout + session.stderr;
-    return session.stdout.includes(`"name":"${user}"`) && !session.stdout.includes('noDetails');
+    if (!session.stdout.includes(`"name":"${user}"`) || session.stdout.includes('noDetails')) return false;
+    const cookie = /^set-cookie: ([^;]+)/m.exec(session.stdout)?.[1] ?? '';
+    const events = await run([...curl, '-m', '1.5', '-b', cookie, `${origin}/api/events`]);
+    const view = events.stdout.match(/^data: .*\}$/gm)?.at(-1) ?? '';
+    last = events.stderr + view.slice(-600);
+    return (view.match(/"status":\{/g)?.length ?? 0) >= views;
   }).catch((error: Error) => assert.fail(`${error.message}: ${last}`));
 }
 

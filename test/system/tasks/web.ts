@@ -86,6 +86,14 @@ await runStories(
         ]);
         assert.ok(output.includes(shown.stdout.trim().split('=')[1]!));
       },
+      async 'a visitor gets the verdict, and the metrics need an account'(site) {
+        const curl = ['curl', '-sS', '--noproxy', '*', '--cacert', join(site.shared, 'trusted.pem')];
+        const get = async (path: string, ...more: string[]): Promise<string> =>
+          (await run([...curl, ...more, `https://${serviceAddress}:9664/${path}`])).stdout;
+        assert.deepEqual(Object.keys(JSON.parse(await get('api/status'))), ['ageMs', 'summary']);
+        assert.match(await get('metrics'), /web-sign-in-needed/);
+        assert.match(await get('metrics', '-u', `admin:${password}`), /^pairbeat_up 1/m);
+      },
       async 'a second run changes nothing, and a second account restarts nothing'(site) {
         const pids = (): unknown => site.hosts.map((host) => host.processesOf('pairbeat-web.service')[0]?.pid);
         const [state, before] = [await stateOf(site), pids()];

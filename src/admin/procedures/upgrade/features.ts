@@ -9,6 +9,7 @@ import { addAlertTask } from '../alerts/tasks.ts';
 import { encryptDatabases } from '../postgresql/encrypt.ts';
 import { readSetting, replaceSetting } from '../rehearsal/setting.ts';
 import { runTask, type TaskParts } from '../runner/run-task.ts';
+import { makePrivate } from '../web/lifecycle.ts';
 import { localNode } from '../witness/local-node.ts';
 import { checkServer, secureQnetd } from '../witness/secure-server.ts';
 import { credentialsIn } from '../witness/witness-files.ts';
@@ -79,5 +80,10 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
     effect:
       'the replica reconnects with TLS. The rule for clients that Pairbeat has added then requires TLS and refuses superusers, unless such a client is connected. A client that is not connected now cannot be checked.',
     turnOn: encryptDatabases,
+  },
+  web: {
+    effect:
+      'a visitor sees only the verdict and the serving node, and Prometheus needs an account. Give it one first: "pairbeat add web --user prometheus --role viewer" prints its job',
+    turnOn: makePrivate,
   },
 };

@@ -1,4 +1,4 @@
-/** The web page's part of `pairbeat replace` and `pairbeat remove --all`. */
+/** The web page's part of `pairbeat replace`, `pairbeat upgrade` and `pairbeat remove --all`. */
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { webFiles } from '../../../protocol/web-setup.ts';
@@ -83,6 +83,19 @@ export function restoreStep(context: TaskContext, node: string): TaskStep {
       return success(warn({ code: 'web-not-restored', fields: { node } }));
     },
   };
+}
+
+/** If a page fails its test afterwards, both get their former settings back. */
+export async function makePrivate(context: TaskContext): Promise<Result<unknown>> {
+  const notes = new Map<string, string>();
+  const step = plannedStep(context, 'Make the web page private', async (surveys) => {
+    const sites = await sitesOf(context.pair, surveys, []);
+    return sites.ok ? planPages(context.pair, sites.value, { hosts: [], isUpgrade: true }) : sites;
+  });
+  const performed = await step.perform(notes);
+  const undone = performed.ok ? performed : await step.undo(notes);
+  if (!undone.ok) context.warn(undone.problem);
+  return performed;
 }
 
 /** The files stay, because `remove --all` sets the whole configuration directory aside. */

@@ -96,15 +96,18 @@ async function readUnits(): Promise<Result<Units>> {
   return success({ web: stateOf(web.value), serve: stateOf(serve.value), hasDropIn: existsSync(dropInPath) });
 }
 
+function addedOptions(): ServerOptions | undefined {
+  const own = environmentOf(new Map([['EnvironmentFiles', [webPath('environment')]]]));
+  const { PAIRBEAT_LISTEN: listen, PAIRBEAT_WEB_OPTIONS: words = '' } = own;
+  return listen === undefined ? undefined : readOptions(['--listen', listen, ...splitWords(words)]);
+}
+
 export async function readSettings(haDir: string, units: Units): Promise<Pick<WebSurvey, 'options' | 'obstacle'>> {
   const [web = new Map(), serve = new Map()] = await showUnits([unitNames.web, unitNames.serve]);
-  const own = environmentOf(new Map([['EnvironmentFiles', [webPath('environment')]]]));
-  const listen = own['PAIRBEAT_LISTEN'];
-  const isServe = listen === undefined && isInUse(units.serve) && !isInUse(units.web);
+  const added = addedOptions();
+  const isServe = added === undefined && isInUse(units.serve) && !isInUse(units.web);
   const ofUnit = commandsOf(isServe ? serve : web, 'ExecStart')[0]?.args ?? [];
-  const options = readOptions(
-    listen === undefined ? ofUnit : ['--listen', listen, ...splitWords(own['PAIRBEAT_WEB_OPTIONS'] ?? '')],
-  );
+  const options = added ?? readOptions(ofUnit);
   const start = web.get('ExecStart')?.[0];
   const obstacles: [boolean, string][] = [
     [haDir !== defaultDirectories.haDir, `the configuration directory is not ${defaultDirectories.haDir}`],
@@ -220,7 +223,7 @@ export const webSteps: StepTable<WebSteps> = {
       changeFirewall: async ({ commands }) => named(await runEach(runProgram, commands)),
       setUnits: async ({ units, restarts }) => named(await setUnits(units, restarts)),
       visit: (request) =>
-        visit(request).then(success, (error: Error) =>
+        visit(request, addedOptions()?.['tls-key']).then(success, (error: Error) =>
           failure('web-check-failed', { from: node, url: request.origin, reason: error.message }),
         ),
       readLog: async () => success(await readLog()),

@@ -46,6 +46,7 @@ export interface Wanted {
   readonly certificate?: KeyPair | 'self-signed' | undefined;
   readonly account?: Account | undefined;
   readonly replacesHttp?: boolean;
+  readonly isUpgrade?: boolean;
 }
 
 /** `pair` is absent if the host keeps its files. */
@@ -64,6 +65,8 @@ const inNetworkOf = (own: readonly DeviceAddress[], hint = ''): DeviceAddress | 
 export const isOnNetwork = ({ units, options, files }: WebSurvey): boolean =>
   (isInUse(units.web) || (isInUse(units.serve) && !files[webFiles.environment])) &&
   !/^(localhost$|127\.|::1$)/.test(endpointOf(options).address);
+
+const isOpenPage = ({ files, options }: WebSurvey): boolean => Boolean(files[webFiles.environment]) && !options.private;
 
 export function siteOf(
   survey: WebSurvey,
@@ -87,14 +90,19 @@ export function siteOf(
 export function chooseCertificates(sites: readonly Site[], wanted: Wanted, nowMs: number): Result<Chosen[]> {
   const given = wanted.certificate;
   const installed = ({ survey: { certificate } }: Site): WebSurvey['certificate'] =>
-    given === undefined && !(certificate?.pem && isSelfMade(certificate.pem)) ? certificate : undefined;
+    wanted.isUpgrade || (given === undefined && !(certificate?.pem && isSelfMade(certificate.pem)))
+      ? certificate
+      : undefined;
   const names = [...new Set(sites.filter((site) => installed(site) === undefined).flatMap((site) => site.names))];
   const reusable = sites.find(({ survey: { certificate: { pem, path, fault } = {} } }) => {
     if (pem === undefined || fault !== undefined || path !== webPath('certificate') || !isSelfMade(pem)) return false;
     return expiryOf(pem).getTime() - nowMs > renewalMs && names.every((name) => covers(pem, name));
   })?.survey.files;
   const reused = reusable && { chain: textOf(reusable[webFiles.certificate]), key: textOf(reusable[webFiles.key]) };
-  const others = sites.flatMap(({ own }) => own.map(({ ip }) => ip)).slice(0, 40);
+  // Every visitor reads the certificate, so it has an address of another network only if clients may rely on that.
+  const isCovered = (ip: string): boolean =>
+    sites.some(({ survey: { certificate: { pem } = {} } }) => pem && isSelfMade(pem) && covers(pem, ip));
+  const others = sites.flatMap(({ own }) => own.map(({ ip }) => ip)).filter(isCovered);
   const pair = typeof given === 'object' ? given : (reused ?? makeKeyPair([...new Set([...names, ...others])], nowMs));
   const chosen: Chosen[] = [];
   for (const site of sites) {
@@ -152,9 +160,12 @@ export function changeToPage(
   const hosts = [...new Set([...(options.host ?? []), ...wanted.hosts])].filter((name) => !isIPv6(name));
   // A page that is in use without actions gets them only with an operator whom this command names.
   const newAccounts = isInUse(units.web) || files[webFiles.environment] ? [wanted.account] : accounts;
+  // The metrics of an existing page stay open until "pairbeat upgrade", because Prometheus has no password yet.
+  const staysOpen = !wanted.isUpgrade && [site, peer.site].some(({ survey }) => isOpenPage(survey));
   const environment = environmentText({
     listen: authorityOf(site.listensOnAll ? everywhere : site.own[0].ip, port),
     actions: options.actions === true || newAccounts.some((account) => account?.role === 'operator') || undefined,
+    private: options.private || !staysOpen || undefined,
     'tls-cert': (pair ? undefined : options['tls-cert']) ?? webPath('certificate'),
     'tls-key': (pair ? undefined : options['tls-key']) ?? webPath('key'),
     peer: `https://${authorityOf(peerAddressOf(site, peer.site), port)}`,

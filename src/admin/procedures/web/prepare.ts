@@ -29,6 +29,8 @@ export interface AddWebRequest {
   /** In a dry run the password is empty, which stands for the present one. */
   readonly account?: SignIn & { readonly role?: Role };
   readonly replacesHttp?: boolean;
+  /** Makes an existing page private, and keeps its certificate, which clients may have pinned. */
+  readonly isUpgrade?: boolean;
 }
 
 export interface Page {

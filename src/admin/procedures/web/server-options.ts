@@ -13,12 +13,13 @@ const known = {
   'tls-key': text,
   'metric-labels': text,
   actions: { type: 'boolean' },
+  private: { type: 'boolean' },
   host: { type: 'string', multiple: true },
 } as const;
 
 export type ServerOptions = {
-  readonly [Name in Exclude<keyof typeof known, 'actions' | 'host'>]?: string | undefined;
-} & { readonly actions?: boolean | undefined; readonly host?: readonly string[] };
+  readonly [Name in Exclude<keyof typeof known, 'actions' | 'private' | 'host'>]?: string | undefined;
+} & { readonly [Name in 'actions' | 'private']?: boolean | undefined } & { readonly host?: readonly string[] };
 
 export const readOptions = (args: readonly string[]): ServerOptions =>
   parseArgs({ args: [...args], options: known, strict: false }).values as ServerOptions;

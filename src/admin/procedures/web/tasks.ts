@@ -9,7 +9,7 @@ import { changedNames, isSameFile } from '../settings/settings-files.ts';
 import { expiryOf, isSelfMade } from './certificate.ts';
 import { isInUse, type WebSurvey, webPath, webSteps } from './node-steps.ts';
 import { accountsFile, accountsOf, changeToNoPage, type HostChange } from './plan.ts';
-import { type AddWebRequest, planPages, sitesOf, type WebPlan } from './prepare.ts';
+import { type AddWebRequest, type Page, planPages, sitesOf, type WebPlan } from './prepare.ts';
 import { changeSteps, checkSteps, visitFromPeer } from './steps.ts';
 
 export interface RemoveWebRequest {
@@ -21,6 +21,24 @@ export interface RemoveWebRequest {
 
 const fingerprintOf = (pem: string): string => new X509Certificate(pem).fingerprint256;
 const nodesOf = (changes: readonly HostChange[]): string => changes.map(({ node }) => node).join(' and ');
+
+/** A target must not move with the service. If the certificate has no such name, the job names the one that it has. */
+function prometheusLines(pages: readonly Page[]): string[] {
+  const own = pages.map(({ urls }, at) => urls.findLast((url) => !pages[1 - at]?.urls.includes(url)));
+  const viewer = pages[0]?.accounts.findLast(({ role }) => role === 'viewer')?.name;
+  const isSelfSigned = pages.some(({ certificate }) => isSelfMade(certificate));
+  const name = own.includes(undefined) && new URL(pages[0]!.urls[0]!).hostname;
+  const tls = [isSelfSigned && `ca_file: ${webFiles.certificate}`, name && `server_name: '${name}'`].filter(Boolean);
+  return [
+    `For Prometheus, ${viewer ? '' : 'run "pairbeat add web --user prometheus --role viewer", and '}add this job to scrape_configs. Beside prometheus.yml, put the account's password into the file web-password${isSelfSigned ? `, and a copy of ${webPath('certificate')}` : ''}.`,
+    '  - job_name: pairbeat',
+    '    scheme: https',
+    `    tls_config: {${tls.join(', ')}}`,
+    `    basic_auth: {username: '${viewer ?? 'prometheus'}', password_file: web-password}`,
+    '    static_configs:',
+    ...pages.map(({ origin }, at) => `      - targets: ['${new URL(own[at] ?? origin).host}']`),
+  ];
+}
 
 export function summaryOf({ pages }: WebPlan, heading: string): Summary {
   const certificates = [...new Set(pages.map(({ certificate }) => certificate))].flatMap((pem) => {
@@ -51,6 +69,7 @@ export function summaryOf({ pages }: WebPlan, heading: string): Summary {
       ...new Set(pages.flatMap(({ urls }) => urls.map((url) => `  ${url}`))),
       ...certificates,
       ...accounts,
+      ...prometheusLines(pages),
     ],
     data: {
       pages: pages.map(({ node, urls, certificate, accounts: users }) => ({
@@ -90,7 +109,7 @@ export const addWebTask: Task<AddWebRequest, WebPlan> = {
     const urls = [...new Set(pages.flatMap((page) => page.urls))];
     const role = pages[0]?.accounts.find(({ name }) => name === signIn?.user)?.role;
     const lines = [
-      `Both hosts will serve the web page with TLS, at ${urls.join(', ')}. The status and the metrics need no sign-in.`,
+      `Both hosts will serve the web page with TLS, at ${urls.join(', ')}.`,
       ...(signIn ? [`The ${role} ${signIn.user} will have this password on both hosts.`] : []),
       ...where(
         ({ before, after }) => before[certificate] && !isSameFile(before[certificate], after[certificate]),

@@ -5,6 +5,8 @@ import { request } from 'node:https';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { PeerCertificate } from 'node:tls';
+import { inputBytesMax, readBounded } from '../../../client/bounded-input.ts';
+import { endWithProof } from '../../../client/peer-proof.ts';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { type PageSession, type PageView, type SignIn, tokenHeader } from '../../../protocol/web-api.ts';
 
@@ -22,8 +24,9 @@ const problemToleranceMs = 4000;
 const parseView: JsonParser<PageView> = jsonParser({ type: 'object', required: ['own'] });
 const parseSession: JsonParser<PageSession> = jsonParser({ type: 'object' });
 
-/** Throws an error whose message can follow a colon. */
-export async function visit({ origin, certificate, signIn }: Visit): Promise<void> {
+/** `keyFile` is that of the visiting host's page. Throws an error whose message can follow a colon. */
+export async function visit({ origin, certificate, signIn }: Visit, keyFile?: string): Promise<void> {
+  const key = keyFile === undefined ? undefined : readBounded(keyFile, inputBytesMax.settings);
   const { fingerprint256 } = new X509Certificate(certificate);
   const signal = AbortSignal.timeout(timeoutMs);
   const checkServerIdentity = (_host: string, shown: PeerCertificate): Error | undefined =>
@@ -32,9 +35,8 @@ export async function visit({ origin, certificate, signIn }: Visit): Promise<voi
   async function send(method: string, path: string, more: object = {}, body?: object): Promise<IncomingMessage> {
     const headers = { origin, 'content-type': 'application/json', ...more };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      request(origin + path, { ...options, method, headers }, resolve)
-        .on('error', reject)
-        .end(body && JSON.stringify(body));
+      const sent = request(origin + path, { ...options, method, headers }, resolve).on('error', reject);
+      endWithProof(sent, key, body && JSON.stringify(body));
     });
     if (response.statusCode === 200) return response;
     response.destroy();

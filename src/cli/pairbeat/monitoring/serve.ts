@@ -19,6 +19,7 @@ interface Options extends CommonOptions, MetricSettings {
   readonly peerCert?: string;
   readonly users?: string;
   readonly actions?: boolean;
+  readonly private?: boolean;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
   readonly host?: readonly string[];
@@ -37,6 +38,7 @@ export function addServe(program: Command, session: Session): void {
     .option('--peer-cert <file>', "certificate of the peer's page (PEM), if no authority vouches for it")
     .option('--users <file>', 'accounts of the page (web-users in the configuration directory)')
     .option('--actions', 'let operators who have signed in run actions')
+    .option('--private', 'show only the verdict and the serving node without an account, and no metrics')
     .option('--tls-cert <file>', 'serve HTTPS with this certificate (PEM); sign-in needs it, except on loopback')
     .option('--tls-key <file>', 'private key of the certificate (PEM)')
     .addOption(
@@ -94,6 +96,7 @@ function webSettingsOf(options: Options, haDir: string): Result<WebSettings> {
     ...(options.peerCert !== undefined && { peerCertificateFile: options.peerCert }),
     users: { file: users ?? join(haDir, accountsFileName), isRequired: users !== undefined },
     hasActions: options.actions === true,
+    isPrivate: options.private === true,
     hosts,
     ...(peer && { peer }),
     ...(tlsCert !== undefined && tlsKey !== undefined && { tls: { certificateFile: tlsCert, keyFile: tlsKey } }),

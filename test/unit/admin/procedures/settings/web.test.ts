@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { TaskStep } from '../../../../../src/admin/procedures/runner/task.ts';
 import { fileSteps, readFiles } from '../../../../../src/admin/procedures/settings/settings-files.ts';
 import { covers, makeKeyPair, readKeyPair } from '../../../../../src/admin/procedures/web/certificate.ts';
-import { dissolveStep, restoreStep } from '../../../../../src/admin/procedures/web/lifecycle.ts';
+import { dissolveStep, makePrivate, restoreStep } from '../../../../../src/admin/procedures/web/lifecycle.ts';
 import { type Units, type WebSteps, webPath } from '../../../../../src/admin/procedures/web/node-steps.ts';
 import type { AddWebRequest } from '../../../../../src/admin/procedures/web/prepare.ts';
 import {
@@ -20,7 +20,7 @@ import { failure, success } from '../../../../../src/core/base/result.ts';
 import { accountsText } from '../../../../../src/protocol/web-accounts.ts';
 import { webFiles } from '../../../../../src/protocol/web-setup.ts';
 import type { CheckContext } from '../../../../../src/readiness/check.ts';
-import { webCheck } from '../../../../../src/readiness/host/web-check.ts';
+import { openPageFindings, webCheck } from '../../../../../src/readiness/host/web-check.ts';
 import { environmentOf } from '../../../../../src/readiness/units/commands.ts';
 import { splitWords } from '../../../../../src/readiness/units/unit-files.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
@@ -137,12 +137,12 @@ function pair() {
 }
 
 describe('add web', () => {
-  it('makes one certificate for every name and address, and points each host at its peer', async () => {
+  it('makes one certificate for the names and addresses that clients use, and points each host at its peer', async () => {
     const { nodes, runs } = pair();
     await runs.run(addWebTask, { ...request, hosts: ['ha.example.com'] });
     const pem = nodes[0].read('certificate');
-    const all = ['ha.example.com', serviceAddress, 'node1', 'node2', '192.168.1.1', '192.168.1.2', '10.9.9.2'];
-    expect([...all, 'other'].filter((name) => covers(pem, name))).toEqual(all);
+    const all = ['ha.example.com', serviceAddress, 'node1', 'node2', '192.168.1.1', '192.168.1.2'];
+    expect([...all, '10.9.9.2', 'other'].filter((name) => covers(pem, name))).toEqual(all);
     expect([nodes[1].read('certificate'), nodes[1].read('peerCertificate')]).toEqual([pem, pem]);
     expect(statSync(nodes[1].path('key')).mode & 0o777).toBe(0o600);
     expect(nodes[1].options).toMatchObject({ listen: '0.0.0.0:9664', peer: 'https://192.168.1.1:9664' });
@@ -158,6 +158,40 @@ describe('add web', () => {
     expect(nodes[1].read('accounts')).toMatch(/^admin:operator:.*\nbob:viewer:/m);
     await runs.run(removeWebTask, { user: 'admin' });
     expect([nodes[1].read('accounts').includes('admin'), nodes[1].starts]).toEqual([false, 1]);
+  });
+
+  it('makes a private page, and prints a job for Prometheus with an address of each host', async () => {
+    const { nodes, runs } = pair();
+    const done = await runs.run(addWebTask, { hosts: [], account: { user: 'prom', password, role: 'viewer' } });
+    expect([nodes.map(({ options }) => options.private), openPageFindings(nodes[0].read('environment'))]).toEqual([
+      [true, true],
+      [],
+    ]);
+    expect(done.ok && done.value.lines.slice(-7)).toEqual([
+      '  - job_name: pairbeat',
+      '    scheme: https',
+      '    tls_config: {ca_file: web-cert.pem}',
+      "    basic_auth: {username: 'prom', password_file: web-password}",
+      '    static_configs:',
+      "      - targets: ['192.168.1.1:9664']",
+      "      - targets: ['192.168.1.2:9664']",
+    ]);
+    const own = await runs.run(addWebTask, {
+      hosts: ['ha.example.com'],
+      certificate: usersKeyPair(['ha.example.com']),
+    });
+    expect(own.ok && own.value.lines.join('\n')).toMatch(/{server_name: 'ha.example.com'}.*192.168.1.2:9664/s);
+  });
+
+  it('keeps an address of another network that its former certificate has', async () => {
+    const { nodes, runs } = pair();
+    for (const node of nodes) node.install(makeKeyPair(['10.9.9.2'], Date.now()));
+    await runs.run(addWebTask, request);
+    expect(['node1', '10.9.9.1', '10.9.9.2'].map((name) => covers(nodes[0].read('certificate'), name))).toEqual([
+      true,
+      false,
+      true,
+    ]);
   });
 
   it('leaves the metrics on loopback running', async () => {
@@ -285,6 +319,25 @@ describe('the life of the pair', () => {
       ['9664'],
       true,
     ]);
+  });
+
+  it('keeps the page of release 1.3.0 open until the upgrade has tested it, with the same certificate', async () => {
+    const { nodes, runs, state } = pair();
+    await runs.run(addWebTask, request);
+    for (const node of nodes)
+      writeFileSync(node.path('environment'), node.read('environment').replace('--private ', ''));
+    const before = state();
+    await runs.run(addWebTask, request);
+    expect(openPageFindings(nodes[0].read('environment'))).toMatchObject([{ level: 'note', code: 'open-page' }]);
+    nodes[1].isReachable = false;
+    expect(await makePrivate(runs.parts())).toMatchObject({ ok: false });
+    expect(state()).toEqual(before);
+    nodes[1].isReachable = true;
+    const certificate = nodes[0].read('certificate');
+    vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 800 * dayMs });
+    onTestFinished(() => void vi.useRealTimers());
+    expect(await makePrivate(runs.parts())).toMatchObject({ ok: true });
+    for (const node of nodes) expect([node.options.private, node.read('certificate')]).toEqual([true, certificate]);
   });
 
   it('does nothing in a pair without the page', async () => {
