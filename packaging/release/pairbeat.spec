@@ -14,7 +14,7 @@ Packager: Local build of Pairbeat <root@localhost>
 # The private libraries must not satisfy the dependencies of other packages.
 AutoReqProv: no
 Requires: %{pairbeat_requires}
-Recommends: iproute, iputils, logrotate, resource-agents, strace
+Recommends: iproute, iputils, logrotate, nftables, resource-agents, strace
 Provides: bundled(nodejs) = %{pairbeat_node}
 Conflicts: heartbeat
 

@@ -99,4 +99,6 @@ export interface SurveyOrder {
   readonly standIn?: string;
   /** Asks for `doubtfulPorts`. */
   readonly checksReplies?: boolean;
+  /** Asks only for the outcome of this request without the unit's clients. */
+  readonly trial?: { readonly unit: string; readonly request: AddressedRequest };
 }

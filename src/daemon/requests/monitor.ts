@@ -6,13 +6,7 @@ import { type CheckEntry, checkAttribute } from '../../core/checks/report.ts';
 import { crmResource } from '../../core/config/crm-configuration.ts';
 import { findingsAttribute, formatFindings, startingAttribute } from '../../core/findings/report.ts';
 import { sicknessOf } from '../../core/health/report.ts';
-import {
-  type AddressedRequest,
-  addressed,
-  isLoopback,
-  parseUrl,
-  type UnitRequest,
-} from '../../core/network/client-request.ts';
+import { type AddressedRequest, addressed, isLoopback, type UnitRequest } from '../../core/network/client-request.ts';
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -169,14 +163,19 @@ export class RequestMonitor {
   }
 
   #newWatch(unit: string): RequestWatch {
-    const { node, nowMs, model, programs } = this.#parts;
+    const { node, nowMs, model, programs, log } = this.#parts;
     const members = (): ClusterResource[] => interruptedWith(model(), this.#watched.get(unit)?.service.group.key);
     return new RequestWatch({
       nowMs,
       isProxyAlive,
       send: (request) => sendRequest(request, timeouts),
       sample: (threadsMax) => programs.sample(unit, threadsMax),
-      waitsForClients: ({ url }, threadsMax) => programs.waitsForClients(unit, threadsMax, parseUrl(url)?.port ?? 0),
+      async tryWithoutClients(request) {
+        const outcome = await programs.tryWithoutClients(unit, request);
+        if (outcome !== 'fails')
+          log.write('warning', { code: outcome === 'passes' ? 'request-held' : 'request-unclear', fields: { unit } });
+        return outcome;
+      },
       isHostSick: () => (sicknessOf(node().attributes.hidden)?.stage ?? 'recovering') !== 'recovering',
       mayRestart: () => mayRestart(members(), node().options.self, this.#parts.crm?.outline),
       mayMove: () => isReady(members(), node().options.peer),

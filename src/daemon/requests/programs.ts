@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { runtimePrefix } from '../../core/base/compose-unit.ts';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
+import type { AddressedRequest } from '../../core/network/client-request.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
-import { waitsForClients } from '../../io/requests/client-wait.ts';
-import { containerGroups, sampleUnit, threadsOf, type UnitSample } from '../../io/requests/unit-activity.ts';
+import type { TrialOutcome } from '../../io/requests/trial.ts';
+import { containerGroups, sampleUnit, type UnitSample } from '../../io/requests/unit-activity.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import { type AgentHost, type HookOutcome, serviceSurveyQueue } from '../../ports/agents.ts';
 import { type ClientAnswer, requestsWaitMs, type SurveyedService, type SurveyOrder } from '../../protocol/requests.ts';
@@ -15,7 +16,7 @@ import { type ClientAnswer, requestsWaitMs, type SurveyedService, type SurveyOrd
 export interface ServicePrograms {
   survey(order: SurveyOrder): Promise<Result<ClientAnswer>>;
   sample(unit: string, threadsMax: number): Promise<UnitSample>;
-  waitsForClients(unit: string, threadsMax: number, port: number): Promise<boolean>;
+  tryWithoutClients(unit: string, request: AddressedRequest): Promise<TrialOutcome>;
   /** Returns undefined if systemd does not answer. */
   property(unit: string, name: string): Promise<string | undefined>;
   signal(unit: string, signal: 'CONT' | 'KILL'): void;
@@ -60,8 +61,11 @@ export function servicePrograms(host: Pick<AgentHost, 'runHook'>, runDir: string
       return failure('request-not-sent', { reason: outcome?.said ?? outcome?.how ?? 'the agent host was lost' });
     },
     sample: async (unit, threadsMax) => sampleUnit(await controlGroupsOf(unit), threadsMax),
-    waitsForClients: async (unit, threadsMax, port) =>
-      waitsForClients(await threadsOf(await controlGroupsOf(unit), threadsMax), port).catch(() => false),
+    async tryWithoutClients(unit, request) {
+      const order: SurveyOrder = { services: [], proposes: false, trial: { unit, request } };
+      const said = (await run(serviceSurveyQueue, process.execPath, [program, '', JSON.stringify(order)]))?.said;
+      return said === 'passes' || said === 'fails' ? said : 'unclear';
+    },
     async property(unit, name) {
       const shown = await systemctl(unit, 'show', `--property=${name}`, '--value');
       return shown?.kind === 'succeeded' ? shown.said : undefined;

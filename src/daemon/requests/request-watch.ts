@@ -4,13 +4,14 @@
  */
 import type { AddressedRequest, RequestFailure } from '../../core/network/client-request.ts';
 import { noAnswer } from '../../io/requests/send.ts';
+import type { TrialOutcome } from '../../io/requests/trial.ts';
 import type { UnitSample } from '../../io/requests/unit-activity.ts';
 
 export interface WatchParts {
   readonly nowMs: () => number;
   readonly send: (request: AddressedRequest) => Promise<RequestFailure | undefined>;
   readonly sample: (threadsMax: number) => Promise<UnitSample>;
-  readonly waitsForClients: (request: AddressedRequest, threadsMax: number) => Promise<boolean>;
+  readonly tryWithoutClients: (request: AddressedRequest) => Promise<TrialOutcome>;
   readonly isProxyAlive: (request: AddressedRequest) => Promise<boolean>;
   readonly isHostSick: () => boolean;
   /** These are false if that recovery could leave the unit stopped on both nodes. */
@@ -30,9 +31,9 @@ interface Wait {
   /** The part of the time that nothing excuses. */
   countedMs: number;
   judgedMs: number;
-  /** When the unit's workers were last seen to wait for clients. */
-  heldAtMs?: number;
-  restart?: { readonly atMs: number; isDone: boolean };
+  /** The state of the last trial without the unit's clients. */
+  trial?: TrialOutcome | 'running';
+  restart?: { readonly atMs: number; isDone: boolean } | undefined;
 }
 
 export const requestIntervalMs: number = 5000;
@@ -47,9 +48,7 @@ const restartPauseMs = 300_000;
 /** If the request fails on both nodes, the other one may have been repaired meanwhile. */
 const retryPauseMs = { first: 600_000, last: 86_400_000 } as const;
 const threadsMax = 256;
-const heldCause = 'its workers only wait for clients that hold connections open, which no restart or move would end';
-/** A single sample in which a held service works must not change the status. */
-const heldShownMs = 12_000;
+const heldCause = 'it answers only without its clients, which no restart or move would change';
 
 export class RequestWatch {
   readonly #parts: WatchParts;
@@ -73,7 +72,7 @@ export class RequestWatch {
   failingFor(durationMs: number = outageMs): string | undefined {
     const [wait, nowMs] = [this.#wait, this.#parts.nowMs()];
     if (wait === undefined || nowMs - wait.sinceMs < durationMs) return undefined;
-    return wait.heldAtMs !== undefined && nowMs - wait.heldAtMs < heldShownMs ? heldCause : wait.failure.cause;
+    return wait.trial === 'passes' ? heldCause : wait.failure.cause;
   }
 
   /** While this is true, a failing request is no outage. */
@@ -184,7 +183,8 @@ export class RequestWatch {
       failure = { kind: 'silent', cause: 'the process is stopped by a signal' };
     run.pending -= 1;
     if (run !== this.#run) return;
-    if (failure !== undefined) wait.failure = failure;
+    // A trial drops these requests too.
+    if (failure !== undefined) wait.failure = wait.trial === 'running' ? wait.failure : failure;
     else {
       if (!run.hasPassed) this.#startupMs = Math.min(nowMs() - run.sinceMs, patienceMs.starting);
       run.hasPassed = true;
@@ -200,27 +200,41 @@ export class RequestWatch {
     this.#isJudging = true;
     const activity = isWrong ? 'idle' : await this.activity();
     const isBackend = !isWrong && request.accepts === 'proxy' && (await this.#parts.isProxyAlive(request));
-    const mayBeHeld = activity === 'idle' && wait.failure.kind === 'silent';
-    const isHeld = mayBeHeld && (await this.#parts.waitsForClients(request, threadsMax));
     this.#isJudging = false;
     if (wait !== this.#wait || run !== this.#run) return;
     const nowMs = this.#parts.nowMs();
-    if (isHeld) wait.heldAtMs = nowMs;
     if (this.#start !== 'over')
-      this.#start = isWrong || isHeld || activity === 'unknown' || activity === 'stopped' ? 'over' : 'alive';
+      this.#start = isWrong || activity === 'unknown' || activity === 'stopped' ? 'over' : 'alive';
     const isBusy = activity === 'busy' || activity === 'unknown';
     // A stall of this daemon does not count against the service.
     wait.countedMs += Math.min(nowMs - wait.judgedMs, requestIntervalMs) / (isBusy ? busyFactor : 1);
     wait.judgedMs = nowMs;
-    if (isBackend || isHeld || activity === 'blocked' || this.#parts.isHostSick()) wait.countedMs = 0;
+    if (isBackend || activity === 'blocked' || this.#parts.isHostSick()) wait.countedMs = 0;
     const mayBeStarting = !run.hasPassed && !isWrong && activity !== 'stopped';
     const limitMs = wait.restart?.isDone
       ? patienceMs.restarted + (mayBeStarting ? 2 * this.#startupMs : 0)
       : patienceMs[mayBeStarting ? 'starting' : 'running'];
     if (wait.countedMs < limitMs || this.wantsRestart) return;
     const isDue = wait.restart === undefined || (!isWrong && nowMs - wait.restart.atMs > restartPauseMs);
-    if (isDue && this.#parts.mayRestart()) wait.restart = { atMs: nowMs, isDone: false };
-    else
-      this.#givenUp = this.#parts.mayMove() ? { cause: wait.failure.cause, atMs: nowMs, isShared: false } : undefined;
+    const restarts = isDue && this.#parts.mayRestart();
+    const isNewRecovery = restarts || (this.#givenUp === undefined && this.#parts.mayMove());
+    // No client can send a signal.
+    if (isNewRecovery && activity !== 'stopped' && !(await this.#failsWithoutClients(wait, request, restarts))) return;
+    const atMs = this.#parts.nowMs();
+    if (restarts) wait.restart = { atMs, isDone: false };
+    else this.#givenUp = this.#parts.mayMove() ? { cause: wait.failure.cause, atMs, isShared: false } : undefined;
+  }
+
+  /** It runs only in place of a recovery, which would drop the same connections. */
+  async #failsWithoutClients(wait: Wait, request: AddressedRequest, restarts: boolean): Promise<boolean> {
+    const run = this.#run!;
+    [this.#isJudging, wait.trial] = [true, 'running'];
+    wait.trial = await this.#parts.tryWithoutClients(request);
+    this.#isJudging = false;
+    if (wait !== this.#wait || run !== this.#run) return false;
+    if (wait.trial === 'passes') [run.hasPassed, this.#start, wait.restart] = [true, 'over', undefined];
+    else if (wait.trial === 'fails' || restarts || wait.failure.kind !== 'silent') return true;
+    Object.assign(wait, { countedMs: 0, judgedMs: this.#parts.nowMs() });
+    return false;
   }
 }

@@ -44,7 +44,14 @@ const hasOutdatedManager = (node: NodeState, attributes: ReadonlyMap<string, str
 
 export function upgradeReport(
   node: NodeState,
-  { unitGuard, rehearsal, readiness, isWitnessOpen, configuration, transport }: Partial<StatusInputs & Pick<Engine, 'transport'>>,
+  {
+    unitGuard,
+    rehearsal,
+    readiness,
+    isWitnessOpen,
+    configuration,
+    transport,
+  }: Partial<StatusInputs & Pick<Engine, 'transport'>>,
 ): Pick<StatusReport, 'upgrade'> {
   const { attributes, options, peer } = node;
   if (!attributes.hidden.has(buildAttribute)) return {};

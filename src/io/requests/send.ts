@@ -22,6 +22,7 @@ export interface Timeouts {
   /** For the TCP connection, or the answer to a datagram. */
   readonly connectMs: number;
   readonly answerMs: number;
+  readonly localPort?: number;
 }
 
 export const noAnswer: RequestFailure = { kind: 'silent', cause: 'there is no answer' };
@@ -100,13 +101,14 @@ function replyToError({ code = 'EIO', message }: NodeJS.ErrnoException): Reply {
   return code === 'ECONNRESET' || code === 'EPIPE' ? { kind: 'closed' } : { kind: 'error', code };
 }
 
-async function converse(parts: UrlParts, address: string, { connectMs, answerMs }: Timeouts): Promise<Reply> {
+async function converse(parts: UrlParts, address: string, { connectMs, answerMs, ...from }: Timeouts): Promise<Reply> {
   const { scheme, host, port, path } = parts;
   const tls = scheme === 'https' ? await import('node:tls') : undefined;
   // No secret is sent, and no restart repairs a certificate. So none is verified, and no authorities are loaded.
   secureContext ??= tls?.createSecureContext({ ca: [] });
   const secure = { secureContext, rejectUnauthorized: false, ...(isHostName(host) && { servername: host }) };
-  const socket: Socket = tls?.connect({ host: address, port, ...secure }) ?? connect({ host: address, port });
+  const ends = { host: address, port, ...from };
+  const socket: Socket = tls?.connect({ ...ends, ...secure }) ?? connect(ends);
   return new Promise((resolve) => {
     const end = (reply: Reply): void => {
       clearTimeout(timer);

@@ -16,7 +16,7 @@ const readAll = async (controlGroups: readonly string[], name: string): Promise<
 export const containerGroups = async (list: string): Promise<string[]> =>
   ((await read(list)).match(/\w{64}/g) ?? []).flatMap((id) => [`/system.slice/docker-${id}.scope`, `/docker/${id}`]);
 
-export const threadsOf = async (controlGroups: readonly string[], threadsMax: number): Promise<string[]> =>
+const threadsOf = async (controlGroups: readonly string[], threadsMax: number): Promise<string[]> =>
   (await readAll(controlGroups, 'cgroup.threads')).match(/\d+/g)?.slice(0, threadsMax) ?? [];
 
 export async function sampleUnit(controlGroups: readonly string[], threadsMax: number): Promise<UnitSample> {

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import type { InnerPorts } from '../../io/requests/trial.ts';
 import type { Listener } from '../../io/system/listening-ports.ts';
 import type { ProgramEnd } from '../program.ts';
 
@@ -27,6 +28,7 @@ export interface Container {
   /** In the form that `--restart` takes. */
   readonly policy: string;
   readonly published: readonly Listener[];
+  readonly inner?: InnerPorts | undefined;
   /** The paths on the host of its writable bind mounts and volumes. */
   readonly writable: readonly string[];
   readonly readOnly?: readonly string[];
@@ -69,7 +71,7 @@ export interface Image {
 interface Inspected {
   readonly Id: string;
   readonly Name: string;
-  readonly State: { Status: string; ExitCode: number; Health?: { Status?: string } | null };
+  readonly State: { Status: string; ExitCode: number; Pid?: number; Health?: { Status?: string } | null };
   readonly Config: { Image?: string; Labels?: Record<string, string> | null };
   readonly HostConfig: { RestartPolicy?: { Name?: string; MaximumRetryCount?: number } | null };
   readonly Mounts?: { Source?: string; RW?: boolean }[] | null;
@@ -120,6 +122,9 @@ export async function ask(engine: Engine, args: readonly string[], timeoutMs?: n
 function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings, Mounts }: Inspected): Container {
   const labels = Config.Labels ?? {};
   const { Name: policy, MaximumRetryCount: retries } = HostConfig.RestartPolicy ?? {};
+  const ports = Object.entries(NetworkSettings?.Ports ?? {}).flatMap(([port, on]) =>
+    on ? Number.parseInt(port, 10) : [],
+  );
   return {
     id: Id,
     name: Name.replace(/^\//, ''),
@@ -134,6 +139,7 @@ function containerOf({ Id, Name, State, Config, HostConfig, NetworkSettings, Mou
     policy: (policy || 'no') + (retries ? `:${retries}` : ''),
     writable: (Mounts ?? []).flatMap(({ Source, RW }) => (RW && Source) || []),
     readOnly: (Mounts ?? []).flatMap(({ Source, RW }) => (!RW && Source) || []),
+    inner: State.Pid ? { pid: Number(State.Pid), ports } : undefined,
     published: Object.entries(NetworkSettings?.Ports ?? {}).flatMap(([port, bindings]) =>
       (port.endsWith('/sctp') ? [] : (bindings ?? [])).map(({ HostIp, HostPort }) => ({
         protocol: port.endsWith('/udp') ? ('udp' as const) : ('tcp' as const),

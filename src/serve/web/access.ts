@@ -22,8 +22,8 @@ export interface AccessOptions {
   readonly isDemo: boolean;
   readonly hasTls: boolean;
   readonly hasActions: boolean;
-  readonly isPrivate: boolean;
-  readonly peerCertificateFile: string | undefined;
+  readonly isPrivate?: boolean;
+  readonly peerCertificateFile?: string | undefined;
   /** Whether the server itself has the rights of `haclient`. */
   readonly hasRights: () => boolean;
   readonly log: AuditLog;

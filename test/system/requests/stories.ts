@@ -1,5 +1,6 @@
 /** In crm mode, nginx runs before `init`. In haresources mode, a user's own unit does not. */
 import assert from 'node:assert/strict';
+import { connect, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
@@ -13,7 +14,7 @@ const nginxSite = `server { listen 80; location / { if (-f ${broken}) { return 5
 const shop = `process.on('SIGTERM', () => process.exit());
 process.on('SIGUSR2', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0));
 require('http').createServer((_, response) =>
-  response.writeHead(require('fs').existsSync('${broken}') ? 503 : 200).end(require('os').hostname())).listen(80);
+  response.writeHead(require('fs').existsSync('${broken}') ? 503 : 200).end(require('os').hostname())).listen(80).maxConnections = 20;
 `;
 
 async function server(): Promise<string | undefined> {
@@ -109,6 +110,25 @@ export function stories(site: Site): Record<'crm' | 'haresources', Step[]> {
           const wrong = await node1.run(['pairbeat', 'request', 'add', '--url', `http://${address}:81/`]);
           assert.match(wrong.stderr, /fails on node2: the\s+connection\s+is\s+refused/);
           return pairbeat(node1, 'request', 'add', '--url', 'http://shop.example/health');
+        },
+      ],
+      [
+        'clients that use up the connections, and keep reconnecting, cause no restart',
+        async () => {
+          const pid = (): Promise<string> => node2.must(['systemctl', 'show', '--property=MainPID', 'store']);
+          const [before, clients] = [await pid(), new Set<Socket>()];
+          const hold = (): void => {
+            const client = connect(80, address).on('error', () => undefined);
+            clients.add(client.resume().once('close', () => clients.delete(client) && hold()));
+          };
+          for (let count = 0; count < 20; count += 1) hold();
+          await until('the clients are dropped', async () =>
+            /clients were dropped/.test(node2.read('/var/log/ha-log')),
+          );
+          for (const client of clients) clients.delete(client.destroy());
+          await until('node2 serves', async () => (await server()) === 'node2');
+          assert.equal(await pid(), before);
+          return undefined;
         },
       ],
       [

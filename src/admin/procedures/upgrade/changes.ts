@@ -17,6 +17,10 @@ function generalChanges(status: StatusReport): string[] {
       'Checks and rehearsals no longer run a program as root if another user can change it.',
     ],
     [
+      status.requests,
+      "Before a failing request causes a restart or a move, the unit's clients are dropped for a test.",
+    ],
+    [
       status.fencing,
       'A fence agent is used only after it has reported the running peer as on. A fencing starts no guest that was off, and a takeover waits while a hypervisor reports a lock or saved memory.',
     ],

@@ -119,11 +119,12 @@ export const addWebTask: Task<AddWebRequest, WebPlan> = {
       ...where(
         ({ before, units }) => !before[environment] && isInUse(units.before.web),
         (nodes) =>
-          `The page on ${nodes} was set up by hand. Its options move to ${webPath('environment')}, and it will speak only HTTPS.`,
+          `The page on ${nodes} was set up by hand. Its options move to ${webPath('environment')}, it will speak only HTTPS, and its metrics will need an account.`,
       ),
       ...where(
         ({ units }) => isInUse(units.before.serve) && !isInUse(units.after.serve),
-        (nodes) => `The page replaces pairbeat-serve on ${nodes}. The metrics and health checks will then need HTTPS.`,
+        (nodes) =>
+          `The page replaces pairbeat-serve on ${nodes}. The metrics and health checks will then need HTTPS, and the metrics an account.`,
       ),
     ];
     return { lines, data: { urls } };

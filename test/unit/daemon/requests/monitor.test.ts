@@ -13,13 +13,13 @@ vi.mock('../../../../src/io/requests/send.ts', async (original) => ({
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function silentUnit(heldPort?: number) {
+function silentUnit(isHeld = false) {
   const { node } = engineOf(configurationOf('node1', { haresources: 'node1 systemd::shop\n' }));
   const groups = node.groups.map((group) => ({ ...group, ownership: 'running' as const }));
   const published = new Map<string, string | undefined>();
   const programs: Partial<ServicePrograms> = {
     sample: async () => ({ states: 'S', cpuMs: 0 }),
-    waitsForClients: async (_unit, _threadsMax, port) => port === heldPort,
+    tryWithoutClients: async () => (isHeld ? 'passes' : 'fails'),
   };
   const monitor = new RequestMonitor({
     node: () => ({ ...node, groups }),
@@ -52,5 +52,8 @@ it('publishes a start instead of an outage, until the start is no longer recent'
 
 it('publishes an outage of a unit that it has not seen start, with the clients as its cause', async () => {
   expect(await silentUnit().after(12)).toEqual([undefined, expect.stringMatching(/^outage: .*no answer/)]);
-  expect(await silentUnit(8000).after(12)).toEqual([undefined, expect.stringMatching(/^outage: .*wait for clients/)]);
+  expect(await silentUnit(true).after(130)).toEqual([
+    undefined,
+    expect.stringMatching(/^outage: .*only without its clients/),
+  ]);
 });

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { AddressedRequest, RequestFailure } from '../../../../src/core/network/client-request.ts';
 import { RequestWatch, type WatchParts } from '../../../../src/daemon/requests/request-watch.ts';
 import { noAnswer } from '../../../../src/io/requests/send.ts';
+import type { TrialOutcome } from '../../../../src/io/requests/trial.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -17,7 +18,11 @@ const refuses = answer(1, { kind: 'unavailable', cause: 'refused' });
 const inState =
   (states: string): WatchParts['sample'] =>
   async () => ({ states, cpuMs: 0 });
-const held = { send: hangs, waitsForClients: async () => true };
+const trial =
+  (outcome: TrialOutcome, afterMs = 0): WatchParts['tryWithoutClients'] =>
+  () =>
+    new Promise((resolve) => setTimeout(() => resolve(outcome), afterMs));
+const held = { send: hangs, tryWithoutClients: trial('passes') };
 
 function service(changes: Partial<AddressedRequest> = {}) {
   const parts: WatchParts = {
@@ -25,7 +30,7 @@ function service(changes: Partial<AddressedRequest> = {}) {
     send: passes,
     sample: inState('S'),
     isProxyAlive: async () => false,
-    waitsForClients: async () => false,
+    tryWithoutClients: trial('fails'),
     isHostSick: () => false,
     mayRestart: () => true,
     mayMove: () => true,
@@ -76,8 +81,27 @@ it.each<[string, number, Partial<WatchParts>, string[], Partial<AddressedRequest
   ['a wait for the disk', 600, { send: hangs, sample: inState('SD') }, ['down']],
   ['workers that wait for clients', 3600, held, ['down']],
   ['a stopped process with clients', 20, { ...held, sample: inState('ST') }, ['down', 'hard restart']],
-  ['an endless loop with clients', 200, { ...held, sample: inState('SR') }, ['down', 'hard restart']],
-  ['an error with clients', 30, { ...held, send: errs }, ['down', 'restart', 'move']],
+  ['load that ends without the clients', 3600, { ...held, sample: inState('SR') }, ['down']],
+  ['an error that ends without the clients', 3600, { ...held, send: errs }, ['down']],
+  ['clients just below the failure threshold', 3600, { ...held, mayRestart: () => false }, ['down']],
+  [
+    'a hang that outlasts a long trial',
+    50,
+    { send: hangs, tryWithoutClients: trial('fails', 5000) },
+    ['down', 'hard restart', 'move'],
+  ],
+  [
+    'silence beside clients that cannot be dropped',
+    200,
+    { send: hangs, tryWithoutClients: trial('unclear') },
+    ['down', 'hard restart'],
+  ],
+  [
+    'an error beside clients that cannot be dropped',
+    30,
+    { send: errs, tryWithoutClients: trial('unclear') },
+    ['down', 'restart', 'move'],
+  ],
   ['a sick host', 600, { send: errs, isHostSick: () => true }, ['down']],
   ['a proxy whose backends hang', 600, { send: hangs, isProxyAlive: async () => true }, ['down'], { accepts: 'proxy' }],
   ['a proxy that hangs itself', 20, { send: hangs }, ['down', 'hard restart'], { accepts: 'proxy' }],
@@ -96,13 +120,24 @@ it('waits for a slow start, also after its own restart', async () => {
   expect(await run(110, { send: refuses })).toEqual(['down', 'restart']);
 });
 
+it.each<[string, Partial<WatchParts>, number]>([
+  ['answers slowly', { send: answer(8000) }, 0],
+  ['waits for the disk', { send: hangs, sample: inState('D') }, 0],
+  ['can be neither restarted nor moved', { send: errs, mayRestart: () => false, mayMove: () => false }, 0],
+  ['is restarted once, and then given up', { send: errs }, 2],
+])('drops clients only in place of a recovery, if the unit %s', async (_name, world, count) => {
+  const tryWithoutClients = vi.fn(trial('fails'));
+  await service().run(3600, { ...world, tryWithoutClients });
+  expect(tryWithoutClients).toHaveBeenCalledTimes(count);
+});
+
 it('names the clients as the cause, and recovers a hang that follows', async () => {
   const { watch, run } = service();
   watch.noteStart();
   expect((await run(200, held)).filter((event) => event !== 'starting')).toEqual(['down']);
-  expect(watch.failingFor()).toMatch(/wait for clients/);
+  expect(watch.failingFor()).toMatch(/only without its clients/);
   await run(10, { send: passes });
-  expect(await run(20, { send: hangs, waitsForClients: async () => false })).toEqual(['down', 'hard restart']);
+  expect(await run(20, { send: hangs, tryWithoutClients: trial('fails') })).toEqual(['down', 'hard restart']);
   expect(watch.failingFor()).toBe(noAnswer.cause);
 });
 
