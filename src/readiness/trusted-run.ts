@@ -12,7 +12,7 @@ import type { Surroundings } from './sandbox/order.ts';
 import { runInSandbox, type SandboxEnd, type SandboxHost } from './sandbox/sandbox.ts';
 import type { UnitProperties } from './unit-properties.ts';
 import { root } from './units/account.ts';
-import { environmentPathsOf } from './units/commands.ts';
+import { environmentPathsOf, scriptTextOf } from './units/commands.ts';
 import { expandWildcards, textOf, unitFilesOf } from './units/unit-files.ts';
 
 export interface Inputs {
@@ -45,6 +45,7 @@ export interface Refusal {
 const searchPaths = /^(|LD_LIBRARY_|GCONV_|CLASS|PYTHON|NODE_)PATH$|^(PERL5|RUBY)LIB$/;
 const codeVariables =
   /^(LD_|GIT_|XDG_CONFIG|COMPOSE_.*FILE)|^(|PYTHON|JAVA_)HOME$|CONF|^(BASH_)?ENV$|_(OPTIONS|ENVVARS|HTTPD)$/;
+const calledPath = /(?:^|[;&|])[ \t]*(?:(?:exec|source|\.|then|else|do|\w*sh) +)*"?(\/[\w./@+-]+\w)(?=[\s";]|$)/gm;
 const rowsOf = (file: string): string[][] =>
   textOf(file)
     .split('\n')
@@ -74,8 +75,10 @@ export function untrustedInput(inputs: Inputs): Refusal | undefined {
     hasAccessList && 'ALL',
   ];
   const unitFiles = unitFilesOf(unit);
+  const script = inputs.unit && file ? scriptTextOf({ program: file, args }) : '';
   const others = [
     ...(file === undefined ? [] : examinedFiles({ file, args }, env['PATH'])),
+    ...Array.from(script.matchAll(calledPath), ([, path]) => path!),
     ...environmentPathsOf(unit),
     ...Object.entries(env).flatMap(pathsOfVariable),
   ];

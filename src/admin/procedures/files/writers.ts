@@ -54,6 +54,7 @@ export function obstacleToStart(unit: Unit, sets: readonly PathSet[]): string | 
   const paths = [...unitFilesOf(properties), ...loadedByRoot({ unit, server: serverOf(unit), paths: [] })];
   const commands = commandsOfRoot(unit).map(({ program, args }) => ({ command: [program, ...args], env, cwd }));
   const acceptedWriters = acceptedIn(sets);
-  const refusal = [{ paths }, ...commands].map((one) => untrustedInput({ ...one, acceptedWriters })).find(Boolean);
+  const all = [{ paths }, ...commands.map((one) => ({ ...one, unit: properties }))];
+  const refusal = all.map((one) => untrustedInput({ ...one, acceptedWriters })).find(Boolean);
   return refusal && `${refusal.reason}, which root uses to start ${name}`;
 }

@@ -140,6 +140,8 @@ describe('a path that another user has chosen', () => {
   it.each([
     [['ExecStart=~/app'], true],
     [['ExecStart=/bin/sh -c ~/app'], true],
+    [['ExecStart=~-calls'], true],
+    [['ExecStart=~-reads'], false],
     [['ExecStart=/bin/true', 'WorkingDirectory=~'], true],
     [['ExecStart=/bin/true', 'Environment=LD_PRELOAD=~/app'], true],
     [['User=daemon', 'ExecStart=/bin/true', 'ExecStopPost=+~/app'], true],
@@ -147,6 +149,8 @@ describe('a path that another user has chosen', () => {
     [['User=daemon', 'ExecStart=~/app', 'WorkingDirectory=~'], false],
   ])('keeps a rehearsal from starting %j, unless root trusts the user: %s', async (lines, isRefused) => {
     put(`${home}/app`, '#!/bin/sh\n', 0o755);
+    put(`${home}-calls`, `#!/bin/sh\ncd / && exec ${home}/app\n`, 0o755);
+    put(`${home}-reads`, `#!/bin/sh\nwc ${home}/app\n`, 0o755);
     giveHome();
     const context = contextOf(lines.map((line) => line.replace('~', home)));
     const unit = await unitOf(context.services[0]!, context);
