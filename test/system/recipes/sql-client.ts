@@ -19,7 +19,8 @@ export class SqlClient {
 
   /** Creates the client's role and table. The server must accept passwords from the clients' network. */
   static async open(site: Site, primary: Host): Promise<SqlClient> {
-    const sql = "create role client login superuser password 'client'; create table ledger (number int)";
+    const sql =
+      "create role client login password 'client'; create table ledger (number int); grant all on ledger to client";
     await primary.must(['runuser', '-u', 'postgres', '--', 'psql', '-c', sql]);
     return new SqlClient(await site.bootThirdHost('client'));
   }
