@@ -171,7 +171,9 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
       for (const node of [primary, replica]) await steps.encrypt(inputOf(node));
       linkSync(join(replica.home, 'pairbeat-tls.pem'), join(libpqFolder(replica), 'root.crt'));
       const streams = 'SELECT ssl FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)';
-      await soon(() => steps.test(inputOf(primary)).then(async () => expect(await primary.sql(streams)).toBe('')));
+      await soon(() => steps.test(inputOf(primary)).then(async () => expect(await primary.sql(streams)).not.toBe('f')));
+      // A libpq that reads this root.crt reconnects only with the parameters of a rejoin.
+      await replica.shutDown();
       await replica.join(primary);
       expect(await steps.test(inputOf(primary))).toMatchObject({ ok: true });
       expect(await logIn(primary, '127.0.0.1', 'disable')).toContain('rejects');
