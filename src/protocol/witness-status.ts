@@ -30,6 +30,8 @@ export interface WitnessReport {
   readonly fenceWaitMs?: number;
   /** `active`: the witness is away, and the pair relies on its fence devices. `available`: it would do that. */
   readonly fallback?: 'available' | 'active';
+  /** The peer is known to run nothing, because its lease has ended or it is confirmed to be off. */
+  readonly hasPeerEnded?: true;
   /** This node first, then the peer. */
   readonly nodes: readonly WitnessNodeReport[];
 }

@@ -4,7 +4,7 @@
  * peer is primary, 20 failed.
  *
  * After 5, DRBD writes without its peer. If the peer is only cut off, it may yet take over with its stale copy. So
- * a pair with fencing holds that answer back until the peer is fenced.
+ * a protected pair holds that answer back until the peer is fenced, or its lease has ended.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -77,13 +77,15 @@ async function outdateOrAwaitFencing(runDir: string, request: OutdateRequest, te
     if (codeOf(answer.problem) !== unreachable) return report(terminal, reason, codeOf(answer.problem));
     const status = await ask(runDir, 'status', {}, limit);
     if (!status.ok) return report(terminal, describeLine(status.problem), failed);
-    const { fencing, condition } = status.value;
-    if (fencing === undefined) return report(terminal, `${reason} No fence device can confirm that.`, unreachable);
+    const { fencing, witness, condition } = status.value;
+    if (fencing === undefined && witness === undefined)
+      return report(terminal, `${reason} No fence device can confirm that.`, unreachable);
     // A name that the cluster does not know is never fenced.
     if (answer.problem.code === 'node-unknown') return report(terminal, reason, failed);
     // That no fencing is requested proves nothing: this node may have lost the witness's vote, or be in maintenance.
     const hasLeft = condition?.troubles.some(({ code }) => code === 'condition-peer-left') === true;
-    if (fencing.request === 'confirmed' || hasLeft) return report(terminal, reason, unreachable);
+    if (fencing?.request === 'confirmed' || witness?.hasPeerEnded || hasLeft)
+      return report(terminal, reason, unreachable);
     await sleep(pollMs);
   }
   const seconds = request.timeoutMs / 1000;
@@ -109,7 +111,7 @@ Mark the peer's copy of a DRBD resource as outdated (a fence-peer handler).
   -p PEER      the name of the peer (default: $DRBD_PEER or $DRBD_PEERS)
   -t SECONDS   how long to wait for the peer (default: ${defaultSeconds})
   --wait-for-fencing
-               the default: with a fence device, the peer counts as unreachable only after its fencing
+               the default: in a protected pair, the peer counts as unreachable only when it is known to be off
 Exit codes: 4 outdated, 3 already inconsistent, 5 the peer is unreachable,
 6 the peer is primary and unchanged, 20 failed or unknown, 1 wrong usage.\n`;
   (code === 0 ? terminal.out : terminal.error)(text);

@@ -49,6 +49,7 @@ export function witnessReport(
     ...(hasWatchdogs(engine.lease) && { hasWatchdogs: true }),
     ...(fenceWaitMs > 0 && { fenceWaitMs }),
     ...fallbackOf(engine),
+    ...(node.fencing.proof !== undefined && node.peer.presence !== 'up' && { hasPeerEnded: true }),
     nodes: [
       {
         ...nodeReport(engine, self, record.bound && (exchange.terms ?? 'ending'), reachable),

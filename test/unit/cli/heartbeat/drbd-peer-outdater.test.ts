@@ -116,6 +116,12 @@ describe.each([[[]], [['--wait-for-fencing']]])('drbd-peer-outdater with fencing
     expect(ended).toMatchObject({ code: 5, error: expect.stringContaining('No fence device') });
   });
 
+  it("waits for the end of the peer's lease in a pair that has only a witness", async () => {
+    const [leased, ended] = [success({ witness: {} }), success({ witness: { hasPeerEnded: true } })];
+    expect(await waitFor([answer(5)], [leased, leased, ended])).toMatchObject({ code: 5, polls: 3 });
+    expect((await waitFor([answer(5)], [leased], '1')).code).toBe(20);
+  });
+
   it('fails for a name that is not a node', async () => {
     const unknown = failure('node-unknown', { node: 'x', nodes: 'node1 node2' });
     expect((await waitFor([unknown], [statusOf('confirmed')])).code).toBe(20);
