@@ -37,6 +37,11 @@ export const Volume = defineAgent({
       type: 'boolean',
       reloadable: true,
     },
+    encrypted: {
+      description: 'Whether IPsec encrypts the replication. Without it, the status reports a link that is not private.',
+      type: 'boolean',
+      reloadable: true,
+    },
     options: { description: 'Any of nosuid, nodev and noexec, or defaults. The default is those of the mount point.' },
   },
   argumentNames: [],

@@ -1,7 +1,15 @@
 /** The actions of the Volume agent. A stop or demotion needs no configuration file, because it uses `drbdsetup`. */
 import { type DrbdState, isConnected, isDiskless, isPrimary, procDrbd } from '../../src/core/volume/drbd-state.ts';
 import { handlerRepeatMs, holdsWrites, repairFor, scores } from '../../src/core/volume/rules.ts';
-import { drbdDevice, drbdFile, drbdName, markerNames } from '../../src/core/volume/settings.ts';
+import {
+  drbdDevice,
+  drbdFile,
+  drbdName,
+  isEncrypted,
+  linkOf,
+  linkText,
+  markerNames,
+} from '../../src/core/volume/settings.ts';
 import { type AgentResult, ocf } from '../context.ts';
 import { done, failed, notInstalled, notRunning } from '../define-agent.ts';
 import { attach } from './attach.ts';
@@ -28,7 +36,18 @@ async function connect(instance: Instance): Promise<void> {
   const marker = instance.marker('discard');
   const discards = marker.read() !== undefined && instance.peerScore() === scores.primary;
   marker.erase();
-  await instance.drbdadm('connect', ...(discards ? ['--discard-my-data'] : []));
+  await instance.link(discards ? 'discard' : 'connect');
+}
+
+/** Follows the parameters, and repairs the encryption after a flush of the kernel's tables or a change of authkeys. */
+async function keepLink(instance: Instance, state: DrbdState): Promise<void> {
+  const { settings, node } = instance;
+  const [present, wanted] = [instance.encryptedLink(), isEncrypted(settings) ? linkText(linkOf(settings, node)) : ''];
+  // A connection keeps its former addresses, which are no longer encrypted.
+  if (present && wanted && present !== wanted) await instance.drbdadm('disconnect', '--force');
+  // A takeover would wait for the program, so it does not run while the peer is lost.
+  const isBroken = wanted !== '' && isDue(instance, 'link') && !isConnected(state) && instance.peerRuns();
+  if (present !== wanted || isBroken) await instance.link();
 }
 
 async function repeatHandler(instance: Instance, state: DrbdState): Promise<void> {
@@ -38,7 +57,7 @@ async function repeatHandler(instance: Instance, state: DrbdState): Promise<void
   if (held.sinceUs === undefined || context.nowUs() - held.sinceUs < 1000 * handlerRepeatMs) return;
   held.sinceUs = undefined;
   await instance.drbdadm('disconnect', '--force');
-  await instance.drbdadm('connect');
+  await instance.link('connect');
 }
 
 async function repair(instance: Instance, state: DrbdState, isStart = false): Promise<void> {
@@ -58,6 +77,7 @@ async function repair(instance: Instance, state: DrbdState, isStart = false): Pr
   else if (action === 'outdate') await instance.drbdadm(action);
   else if (action === 'connect' && (isStart || (!avoidsPeer(instance) && isDue(instance, action))))
     await connect(instance);
+  else await keepLink(instance, now);
 }
 
 /** A missing disk does not fail the start, so that the status can name it and a command can replace it. */
@@ -237,5 +257,6 @@ export async function reload(instance: Instance): Promise<AgentResult> {
   if (state === undefined) return notRunning;
   if (!isConnected(state)) await instance.drbdadm('disconnect', '--force');
   instance.writeConfiguration();
+  await keepLink(instance, state);
   return done;
 }

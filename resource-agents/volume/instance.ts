@@ -14,7 +14,11 @@ import {
   drbdadmArguments,
   drbdFile,
   drbdText,
+  isEncrypted,
   isRegistered,
+  linkOf,
+  linkRecord,
+  linkText,
   type MarkerName,
   markerPath,
   scoreAttribute,
@@ -141,6 +145,28 @@ export class Instance {
 
   drbdadm(...words: string[]): Promise<AgentResult> {
     return this.#run('drbdadm', drbdadmArguments(this.settings.minor, ...words), words[0]);
+  }
+
+  /** Sets up or removes the encryption, and then does what the words name. Its program reads the secret from its input. */
+  async link(...words: ('connect' | 'discard')[]): Promise<void> {
+    const { context, settings } = this;
+    const { file, args } = context.machine.resident('volume').program('volume-handler');
+    const all = [
+      ...args,
+      String(settings.minor),
+      this.#runDir,
+      isEncrypted(settings) ? 'encrypted' : 'plain',
+      ...words,
+    ];
+    const ran = await context.machine.run(file, all, linkText(linkOf(settings, this.node)));
+    if (!ran.ok) context.log('warning', ran.problem);
+    else if (ran.value.exitCode !== 0)
+      context.log('warning', { code: 'volume-link-failed', fields: { reason: ran.value.lastLine } });
+  }
+
+  /** Returns the `linkText` for which the encryption was set up. */
+  encryptedLink(): string {
+    return this.#read(linkRecord(this.#runDir, this.settings.port));
   }
 
   /** Returns the words that the program prints, whatever its exit code. */

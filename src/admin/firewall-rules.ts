@@ -9,10 +9,14 @@ export interface Incoming {
   readonly device: string;
   readonly port: number;
   /** Default: udp. */
-  readonly protocol?: 'udp' | 'tcp';
+  readonly protocol?: 'udp' | 'tcp' | 'esp';
   /** The peer's address, if it is known. */
   readonly from?: string;
 }
+
+/** An encrypted packet passes the firewall twice: as ESP, which has no port, and after its decryption. */
+export const withEsp = (link: Incoming, isEncrypted = false): Incoming[] =>
+  isEncrypted ? [link, { ...link, protocol: 'esp', port: 0 }] : [link];
 
 export interface Zone {
   readonly name: string;

@@ -65,7 +65,7 @@ async function firewalldBlock(link: Incoming, ask: RunQuery): Promise<FirewallBl
   if (zone === undefined || zoneAccepts(zone, link) || (await hasServiceFor(zone, link, ask))) return undefined;
   // firewalld knows a new service only after a reload, which would discard the user's runtime rules.
   const hasService = port === packagedPort && (await ask(['firewall-cmd', '--info-service=pairbeat'])) !== undefined;
-  const rule = hasService ? 'service=pairbeat' : `port=${port}/${protocol}`;
+  const rule = hasService ? 'service=pairbeat' : protocol === 'esp' ? 'protocol=esp' : `port=${port}/${protocol}`;
   const command = (verb: string, scope: readonly string[]): Argv => [
     'firewall-cmd',
     ...scope,
@@ -97,9 +97,11 @@ async function ufwBlock(link: Incoming, ask: RunQuery): Promise<FirewallBlock | 
   const { port, device, protocol = 'udp' } = link;
   const hasProfile = port === packagedPort && (await ask(['ufw', 'app', 'info', 'Pairbeat'])) !== undefined;
   // The first matching rule decides. Naming the device keeps ufw from taking the new rule for the one that denies.
+  const packets =
+    protocol === 'esp' ? ['from', link.from ?? 'any'] : ['in', 'on', device, 'to', 'any', 'port', String(port)];
   const [position, rule] =
-    verdict === 'denied-by-rule'
-      ? [['prepend'], ['allow', 'in', 'on', device, 'to', 'any', 'port', String(port), 'proto', protocol]]
+    verdict === 'denied-by-rule' || protocol === 'esp'
+      ? [['prepend'], ['allow', ...packets, 'proto', protocol]]
       : [[], ['allow', hasProfile ? 'Pairbeat' : `${port}/${protocol}`]];
   return { firewall: 'ufw', port, open: [['ufw', ...position, ...rule]], undo: [['ufw', 'delete', ...rule]] };
 }

@@ -13,9 +13,20 @@ export const volumeMessages = {
     advice: 'Install it there, and repeat the command. Kernels for clouds and containers often lack the module.',
   },
   'volume-agent-host-too-old': {
-    what: 'The agent host on {node} has outlived an upgrade, and does not know volumes yet.',
+    what: 'The agent host on {node} has outlived an upgrade, and cannot run this volume.',
     advice: 'Run "systemctl restart heartbeat" there. Its services then move to the peer.',
   },
+  'volume-cannot-encrypt': {
+    what: '{node} cannot encrypt the replication: {reason}',
+    advice:
+      'It needs the programs ip and tc, and the kernel modules xfrm_user, esp4 or esp6, authenc, echainiv, sch_ingress, cls_flower and act_gact. To replicate in plain text instead, use "add volume --no-encrypt", or set the parameter encrypted of an existing volume to no.',
+  },
+  'volume-esp-blocked': {
+    what: '{node} receives no encrypted packet from {peer}, so the volume stays unencrypted.',
+    advice:
+      'End any maintenance mode, admit the IP protocol ESP (50) in every firewall between the hosts, and repeat the command.',
+  },
+  'volume-link-failed': { what: "The volume's link could not be set up, so the copies may not connect: {reason}" },
   'volume-not-active': {
     what: '{user} runs on {node}, so that host has the current content of the folder.',
     advice: 'Run this command on {node}.',

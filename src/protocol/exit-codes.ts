@@ -274,6 +274,8 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'volume-needs-fencing': 'unsafe',
   'volume-needs-software': 'not-installed',
   'volume-agent-host-too-old': 'unsafe',
+  'volume-cannot-encrypt': 'not-installed',
+  'volume-esp-blocked': 'timeout',
   'volume-not-active': 'unsafe',
   'volume-too-many': 'usage',
   'volume-folder-unsuitable': 'usage',

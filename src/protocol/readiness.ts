@@ -45,6 +45,7 @@ export const findingCodes = {
   rehearsal: 'rehearsal',
   acceptedGaps: 'accepted-gaps',
   openPage: 'open-page',
+  plainVolume: 'plain-volume',
 } as const;
 
 /** The findings with these codes quote a failure. The text of every other one has its own remedy. */

@@ -10,6 +10,7 @@ export const featureNames = {
   mail: 'verified TLS for alert mails',
   database: 'TLS for PostgreSQL',
   web: "the sign-in for the web page's status and metrics",
+  volumes: 'the encryption of volumes on a shared network',
 } as const;
 
 export type Feature = keyof typeof featureNames;

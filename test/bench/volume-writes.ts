@@ -1,18 +1,22 @@
 /**
- * `npm run bench -- volume-writes [--rounds N]`: measures the write rate on a volume with `sync=no`, and with the default.
+ * `npm run bench -- volume-writes [--rounds N] [--encryption]`: measures the write rate on a volume with `sync=no`, and with the default.
+ * With `--encryption`, it compares a plain link with an encrypted one instead, also in the outage after a power cut.
  * The hosts have their own kernels and their disks in memory, so only the comparison counts.
  */
 import { parseArgs } from 'node:util';
 import { must } from '../system/hosts/commands.ts';
 import type { KernelHost } from '../system/hosts/kernels/host.ts';
-import { enterKernelHosts } from '../system/hosts/kernels/site.ts';
+import { enterKernelHosts, type KernelSite } from '../system/hosts/kernels/site.ts';
 import { serviceAddress } from '../system/tasks/pair.ts';
-import { until } from '../system/tasks/volume/pair.ts';
+import { drbdOn, until } from '../system/tasks/volume/pair.ts';
 import { folder, sqlOn, volumePackages } from '../system/tasks/volume/services.ts';
 import { addPlainly, makePair } from '../system/tasks/volume/set-up.ts';
 import { median } from './statistics.ts';
+import { observe, pairbeat } from './volume/rounds.ts';
 
-const { values } = parseArgs({ options: { rounds: { type: 'string', default: '5' } } });
+const { values } = parseArgs({
+  options: { rounds: { type: 'string', default: '5' }, encryption: { type: 'boolean' } },
+});
 if (!/^[1-9]\d*$/.test(values.rounds)) {
   console.error('--rounds takes a positive number.');
   process.exit(2);
@@ -63,14 +67,25 @@ async function setSync(host: KernelHost, isOn: boolean): Promise<void> {
   );
 }
 
+async function setEncryption({ hosts }: KernelSite, isOn: boolean): Promise<void> {
+  await hosts[0].must(['crm', 'resource', 'param', 'mysql', 'set', 'encrypted', isOn ? 'yes' : 'no']);
+  for (const host of hosts)
+    await until('the link follows', async () => {
+      const hasPolicy = (await host.must(['ip', 'xfrm', 'policy'])) !== '';
+      return hasPolicy === isOn && /cs:Connected .* ds:UpToDate\/UpToDate/.test(await drbdOn(host));
+    });
+}
+
+const titles: readonly string[] = values.encryption ? ['Plain', 'Encrypted'] : ['Without `sync`', 'With `sync`'];
+
 await enterKernelHosts(import.meta.url, volumePackages, async (site) => {
   const [node1] = site.hosts;
-  await makePair(site, '10');
+  const pair = await makePair(site, '10');
   await addPlainly(site);
   const rates = Object.keys(workloads).map((): number[][] => [[], []]);
   for (let round = 0; round < Number(values.rounds); round += 1)
     for (const column of [0, 1]) {
-      await setSync(node1, column === 1);
+      await (values.encryption ? setEncryption(site, column === 1) : setSync(node1, column === 1));
       for (const [row, [amount, work]] of Object.values(workloads).entries()) {
         await node1.must(['sh', '-ec', `rm -f ${large} ${folder}/.web/files/*; sync -f ${folder}`]);
         const beganMs = performance.now();
@@ -79,12 +94,24 @@ await enterKernelHosts(import.meta.url, volumePackages, async (site) => {
       }
       await sqlOn(node1, 'truncate shop.ledger');
       const latest = rates.map((columns) => columns[column]![round]!.toFixed(1));
-      console.log(`Round ${round + 1}, ${column === 1 ? 'with' : 'without'} sync: ${latest.join(', ')}`);
+      console.log(`Round ${round + 1}, ${titles[column]}: ${latest.join(', ')}`);
+    }
+  const outages: number[][] = [[], []];
+  if (values.encryption) await pair.adopt(async () => {});
+  for (let round = 0; values.encryption && round < Number(values.rounds); round += 1)
+    // Each crash exchanges the roles, so this order gives each column both directions.
+    for (const column of round % 2 === 0 ? [0, 1] : [1, 0]) {
+      await pair.recovers();
+      await setEncryption(site, column === 1);
+      const { gapMs } = await observe(pair, pairbeat, (old) => old.powerOff());
+      outages[column]!.push(gapMs / 1000);
+      console.log(`Round ${round + 1}, ${titles[column]}: outage of ${(gapMs / 1000).toFixed(1)} s`);
     }
   const cell = (all: number[]): string =>
     `${median(all).toFixed(1)} (${Math.min(...all).toFixed(1)} to ${Math.max(...all).toFixed(1)})`;
-  console.log('| Median and range | Without `sync` | With `sync` |\n|---|---|---|');
+  console.log(`| Median and range | ${titles.join(' | ')} |\n|---|---|---|`);
   for (const [row, name] of Object.keys(workloads).entries())
     console.log(`| ${name} | ${rates[row]!.map(cell).join(' | ')} |`);
+  if (values.encryption) console.log(`| Outage after a power cut, s | ${outages.map(cell).join(' | ')} |`);
   return 0;
 });

@@ -29,6 +29,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   rehearsal: async () => (await import('./rehearsal/host-steps.ts')).rehearsalSteps,
   automaticRehearsal: async () => (await import('./rehearsal/rehearse.ts')).automaticSteps,
   volume: async () => (await import('./volume/host-steps.ts')).volumeSteps,
+  volumeLink: async () => (await import('./volume/link-steps.ts')).linkSteps,
   volumeFence: async () => (await import('./volume/fence-peer.ts')).fenceSteps,
   fencing: async () => (await import('./fencing/host-steps.ts')).fencingSteps,
   fenceAgent: async () => (await import('./fencing/agent/host-steps.ts')).agentSteps,

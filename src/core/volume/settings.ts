@@ -1,4 +1,5 @@
 /** The parameters of `ocf:pairbeat:Volume`, and the names and the DRBD configuration that follow from them. */
+import { parseBoolean } from '../cib/values.ts';
 
 export interface VolumeSettings {
   readonly directory: string;
@@ -15,7 +16,32 @@ export interface VolumeSettings {
   readonly sync?: string;
   /** Without it, the volume has the restrictions of the file system that holds its mount point. */
   readonly options?: string;
+  /** Without it, the replication is plain, and the status reports that unless the link is private. */
+  readonly encrypted?: string;
 }
+
+/** The replication link as one node sees it. */
+export type VolumeLink = Pick<VolumeSettings, 'port' | 'secret'> & { readonly own: string; readonly peer: string };
+
+export const isEncrypted = ({ encrypted }: VolumeSettings): boolean => parseBoolean(encrypted) === true;
+export function linkOf(
+  { hosts, port, secret }: Pick<VolumeSettings, 'hosts' | 'port' | 'secret'>,
+  node: string,
+): VolumeLink {
+  return {
+    own: hosts[node] ?? '',
+    peer: Object.entries(hosts).find(([name]) => name !== node)?.[1] ?? '',
+    port,
+    secret,
+  };
+}
+export const linkText = ({ own, peer, port, secret }: VolumeLink): string => [own, peer, port, secret].join(' ');
+export function linkFrom(text: string): VolumeLink {
+  const [own = '', peer = '', port, secret = ''] = text.split(' ');
+  return { own, peer, port: Number(port), secret };
+}
+/** This file has the `linkText` of a port that is encrypted. Like the encryption, it outlasts a stop. */
+export const linkRecord = (runDir: string, port: number): string => `${runDir}/volume/${port}.link`;
 
 export const restrictionsIn = (mountOptions: readonly string[]): string[] =>
   ['nosuid', 'nodev', 'noexec'].filter((option) => mountOptions.includes(option));
@@ -34,8 +60,9 @@ export const byNodeText = (values: Readonly<Record<string, string>>): string =>
 
 export function settingsOf(values: Readonly<Record<string, string | undefined>>): VolumeSettings {
   const { directory = '', minor, port, uuid = '', secret = '', disks = '', hosts = '', sync, options } = values;
+  const { encrypted } = values;
   const numbers = { minor: Number(minor || Number.NaN), port: Number(port) };
-  const optional = { ...(sync && { sync }), ...(options && { options }) };
+  const optional = { ...(sync && { sync }), ...(options && { options }), ...(encrypted && { encrypted }) };
   return { directory, ...numbers, uuid, secret, disks: byNode(disks), hosts: byNode(hosts), ...optional };
 }
 
@@ -122,6 +149,17 @@ export interface DrbdHost {
 const handlerText = (argv: readonly string[]): string =>
   JSON.stringify(argv.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' '));
 
+/** Each option has its name, its value and the number of its netlink attribute. */
+export const netOptions: readonly (readonly [string, number, number])[] = [
+  ['timeout', 25, 8],
+  ['ko-count', 80, 13],
+  ['ping-int', 3, 9],
+  ['ping-timeout', 20, 10],
+  ['connect-int', 3, 7],
+  ['socket-check-timeout', 5, 34],
+  ['max-buffers', 8000, 14],
+];
+
 /**
  * `ko-count` drops a silent peer only after 200 s, because it cannot tell whether both disks stall (`givesUpPeer`).
  * There is no `disk-timeout`, because the kernel panics if a disk completes a request that DRBD has aborted.
@@ -140,7 +178,7 @@ resource ${drbdName(minor)} {
     protocol C; allow-two-primaries no; on-congestion block;
     cram-hmac-alg sha256; shared-secret "${secret}";
     after-sb-0pri disconnect; after-sb-1pri disconnect; after-sb-2pri disconnect;
-    timeout 25; ko-count 80; ping-int 3; ping-timeout 20; connect-int 3; socket-check-timeout 5; max-buffers 8000;
+    ${netOptions.map(([name, value]) => `${name} ${value};`).join(' ')}
   }
   disk {
     fencing ${host.handlers === undefined ? 'resource-only' : 'resource-and-stonith'};

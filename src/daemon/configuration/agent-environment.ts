@@ -16,7 +16,7 @@ const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
  */
 export function agentEnvironment(
   { environment, logging }: Pick<Configuration, 'environment' | 'logging'>,
-  { runDir, stateDir }: Directories,
+  { haDir, runDir, stateDir }: Directories,
 ): Record<string, string> {
   // This directory of the installation holds Pairbeat's versions of the commands that agents call.
   const commands = productFile('dist/commands');
@@ -24,6 +24,7 @@ export function agentEnvironment(
     // Some agents call attrd_updater, crm_attribute and similar commands through PATH, and others through HA_SBIN_DIR.
     PATH: `${commands}:${usualPath}`,
     HA_SBIN_DIR: commands,
+    PAIRBEAT_HA_DIR: haDir,
     PAIRBEAT_RUN_DIR: runDir,
     PAIRBEAT_STATE_DIR: stateDir,
     // This is the Node.js executable with which those commands run. It is not the name of a cluster node.

@@ -81,6 +81,7 @@ export function upgradeReport(
     // A manager of release 1.3.0 does not report this.
     database: nodes.some(({ published }) => managersOf(node, published).some(({ isPlain = true }) => isPlain)),
     web: readiness?.some(({ findings }) => findings.some(({ code }) => code === findingCodes.openPage)) === true,
+    volumes: readiness?.some(({ findings }) => findings.some(({ code }) => code === findingCodes.plainVolume)) === true,
   };
   const lacks = (Object.keys(isLacking) as Feature[]).filter((feature) => isLacking[feature]);
   const outdated = nodes.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])).sort();

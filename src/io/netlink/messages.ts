@@ -352,7 +352,7 @@ export function encodeLinkUp(index: number): Uint8Array {
   return body;
 }
 
-function encodeAttribute(type: number, value: Uint8Array): Uint8Array {
+export function encodeAttribute(type: number, value: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(aligned(4 + value.length));
   const view = viewOf(bytes);
   view.setUint16(0, 4 + value.length, littleEndian);

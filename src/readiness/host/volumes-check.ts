@@ -1,9 +1,17 @@
 /** Finds what else on this host could block the move or the failover of a volume, and what the agent cannot prevent. */
 import { traitsOf } from '../../core/agent-kit/traits.ts';
-import { drbdName, isRegistered, markerPath, settingsOf, type VolumeSettings } from '../../core/volume/settings.ts';
+import {
+  drbdName,
+  isRegistered,
+  linkOf,
+  markerPath,
+  settingsOf,
+  type VolumeSettings,
+} from '../../core/volume/settings.ts';
 import { namesIn, textAt } from '../../io/health/kernel-files.ts';
 import { forbidsFenceHandler, selinuxObstacle } from '../../io/health/selinux.ts';
-import type { ReadinessFinding } from '../../protocol/readiness.ts';
+import { whyShared } from '../../io/volume/shared-link.ts';
+import { findingCodes, type ReadinessFinding } from '../../protocol/readiness.ts';
 import type { Check, CheckContext } from '../check.ts';
 import { type ProgramEnd, runProgram } from '../program.ts';
 
@@ -43,6 +51,14 @@ function kernelUsers(host: VolumeHost, { resources }: CheckContext, directory: s
   ];
 }
 
+async function plainLink(host: VolumeHost, context: CheckContext, volume: VolumeSettings): Promise<ReadinessFinding[]> {
+  const ip = (...args: string[]) =>
+    host.run('ip', args).then((end) => (end.kind === 'exited' ? end.output : undefined));
+  const why = !volume.encrypted && (await whyShared(linkOf(volume, context.self), context.clusterAddresses, ip));
+  const text = `${volume.directory} is replicated in plain text, and others may read it, because ${why}. "pairbeat upgrade" encrypts it.`;
+  return why ? [{ level: 'note', code: findingCodes.plainVolume, text }] : [];
+}
+
 async function findingsOf(
   host: VolumeHost,
   context: CheckContext,
@@ -78,7 +94,8 @@ async function findingsOf(
         `ext4 has recorded errors in ${directory}. Check the file system, as docs/configure/volume.md describes.`,
     ],
   ];
-  return [...(fault && isRunning() ? [fault] : []), ...texts.flatMap(([level, text]) => (text ? { level, text } : []))];
+  const others = texts.flatMap(([level, text]) => (text ? { level, text } : []));
+  return [...(fault && isRunning() ? [fault] : []), ...others, ...(await plainLink(host, context, volume))];
 }
 
 /** Only tests pass `host`. */

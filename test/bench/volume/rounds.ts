@@ -33,7 +33,7 @@ export const pacemaker: Manager = {
 };
 
 /** Runs the event, and returns the longest gap between acknowledged rows, and the times of the successor's log lines. */
-async function observe(
+export async function observe(
   pair: VolumePair,
   manager: Manager,
   event: (old: KernelHost, next: KernelHost) => Promise<unknown>,

@@ -8,6 +8,7 @@ import { projectRoot } from '../../support/project-root.ts';
 import { exitCode } from '../../support/results.ts';
 import { enterKernelHosts, type KernelSite } from '../hosts/kernels/site.ts';
 import { reportSteps, type Step } from '../hosts/steps.ts';
+import { encrypted } from './volume/encryption.ts';
 import { cutsAndMoves, type Fault, faults, withoutHandler } from './volume/faults.ts';
 import type { VolumePair } from './volume/pair.ts';
 import { paused } from './volume/pause.ts';
@@ -40,6 +41,7 @@ const titles: readonly string[] = [
   ...namesWith('etcd'),
   'etcd/paused',
   ...Object.keys(lastingChanges),
+  'encrypted',
   'postgresql',
   ...ownPairStories.filter((name) => named.includes(name)),
 ];
@@ -96,7 +98,7 @@ function stepsOn(site: KernelSite): Step[] {
   addFaults('strip/');
   if (!values['etcd-first'] && [...namesWith('etcd'), 'etcd/paused', 'postgresql'].some(isChosen)) addWitness();
   addFaults('etcd/', { ...allFaults, paused });
-  addFaults('', lastingChanges);
+  addFaults('', { ...lastingChanges, encrypted });
   if (isChosen('postgresql')) {
     for (const [name, work] of Object.entries(postgresqlStory(site))) add(`postgresql: ${name}`, work);
     add('postgresql: the volume in its group has every write', () => pair.recovers());

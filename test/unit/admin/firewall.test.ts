@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { findFirewallBlocks } from '../../../src/admin/firewall.ts';
+import { withEsp } from '../../../src/admin/firewall-rules.ts';
 
 async function commands(answers: Record<string, string>, which: 'open' | 'undo' = 'open'): Promise<string[]> {
   const links = [{ device: 'eth0', port: 694, from: '10.0.0.2' }];
@@ -70,5 +71,19 @@ it.each([
 ])('judges a TCP port by the rules for TCP in %j', async (answers, expected) => {
   const server = { device: 'eth0', port: 9664, protocol: 'tcp' } as const;
   const blocks = await findFirewallBlocks([server], async (argv) => answers[argv.slice(1).join(' ')]);
+  expect(blocks.flatMap(({ open }) => open.map((argv) => argv.join(' ')))).toEqual(expected);
+});
+
+it.each([
+  [
+    firewalld('ports: 7790/tcp'),
+    ['firewall-cmd --zone=public --add-protocol=esp', 'firewall-cmd --permanent --zone=public --add-protocol=esp'],
+  ],
+  [firewalld('ports: 7790/tcp\n  protocols: esp'), []],
+  [ufw('7790/tcp   ALLOW IN   Anywhere'), ['ufw prepend allow from 10.0.0.2 proto esp']],
+  [ufw('7790/tcp   ALLOW IN   Anywhere\nAnywhere/esp   ALLOW IN   10.0.0.2/esp'), []],
+])('admits ESP for an encrypted link in %j', async (answers, expected) => {
+  const links = withEsp({ device: 'eth0', port: 7790, protocol: 'tcp', from: '10.0.0.2' }, true);
+  const blocks = await findFirewallBlocks(links, async (argv) => answers[argv.slice(1).join(' ')]);
   expect(blocks.flatMap(({ open }) => open.map((argv) => argv.join(' ')))).toEqual(expected);
 });

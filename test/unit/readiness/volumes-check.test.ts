@@ -4,7 +4,7 @@ import { volumesCheck } from '../../../src/readiness/host/volumes-check.ts';
 import type { ProgramEnd } from '../../../src/readiness/program.ts';
 import { volumeParameters } from '../../support/drbd-states.ts';
 
-const volume = { id: 'data', agent: 'ocf:pairbeat:Volume', parameters: volumeParameters };
+const volume = { id: 'data', agent: 'ocf:pairbeat:Volume', parameters: { ...volumeParameters, encrypted: 'yes' } };
 const exited = (output: string, errorOutput = ''): ProgramEnd => ({ kind: 'exited', exitCode: 0, output, errorOutput });
 const working = exited('/bin/sh -c node\\ volume-handler.js');
 
@@ -30,6 +30,22 @@ async function findingsWith(changes: Record<string, string | undefined>, ended =
 
 it('has no finding for a volume that nothing else uses', async () => {
   expect(await findingsWith({})).toEqual([]);
+});
+
+it.each([
+  ['', 'default via 10.9.9.254', ['plain-volume']],
+  ['', '10.9.9.0/24 scope link', []],
+  ['no', 'default via 10.9.9.254', []],
+])('names a plain volume that nobody has chosen on a shared link: %j, %s', async (encrypted, routes, codes) => {
+  const answers: Record<string, string> = { '-o': '3: eth1 inet 10.9.9.1/24', route: routes };
+  const { findings } = await volumesCheck({
+    ...{ textAt: () => '', namesIn: () => [] },
+    run: async (_, [word = '']) => exited(answers[word] ?? ''),
+  }).run({
+    ...{ self: 'node1', directories: { runDir: '/run' }, clusterAddresses: [] },
+    resources: [{ ...volume, parameters: { ...volumeParameters, encrypted } }],
+  } as never);
+  expect(findings.map(({ code }) => code)).toEqual(codes);
 });
 
 it.each<[ProgramEnd, string]>([

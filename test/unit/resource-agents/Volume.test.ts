@@ -13,6 +13,7 @@ const ownLinks: Record<string, string> = {
   '/run/drbd/drbd-minor-100.conf': ownFile,
 };
 const scoreFile = '/run/known/reboot/node1/master-data';
+const link = (words: string): string => `node handler data 100 /run ${words}`;
 
 /** Each command succeeds, unless `effects` returns false for it. */
 class Node {
@@ -41,6 +42,7 @@ class Node {
   health = {};
   foreignMounters: number[] = [];
   modifiedMs = 0;
+  input: string | undefined;
   parameters: Record<string, string> = volumeParameters;
   readonly killed: number[] = [];
   readonly #memory = new Map<string, object>();
@@ -97,7 +99,10 @@ class Node {
         },
         erase: () => this.files.delete(path),
       }),
-      run: (program: string, args: readonly string[]) => this.#run(program, args),
+      run: (program: string, args: readonly string[], input?: string) => {
+        this.input = input ?? this.input;
+        return this.#run(program, args);
+      },
     };
     const context = {
       machine,
@@ -202,7 +207,7 @@ it('protects the mount point, and attaches a late disk, but never a disk that ha
   expect(node.files.get('/run/volume/100.unattached')).toBe('drbdadm attach: refused');
   node.effects['drbdadm attach'] = () => node.show('StandAlone Secondary/Unknown Consistent/DUnknown');
   await node.perform('monitor');
-  expect(node.commands.slice(1)).toEqual(['drbdadm attach pairbeat-100', 'drbdadm connect pairbeat-100']);
+  expect(node.commands.slice(1)).toEqual(['drbdadm attach pairbeat-100', link('plain connect')]);
   expect(node.files.has('/run/volume/100.unattached')).toBe(false);
   node.show('StandAlone Secondary/Unknown Diskless/DUnknown');
   node.us += 60e6;
@@ -320,8 +325,8 @@ it('forgets the permission to force when the peer can serve', async () => {
 });
 
 it.each([
-  ['2000', 'drbdadm connect --discard-my-data pairbeat-100'],
-  ['1000', 'drbdadm connect pairbeat-100'],
+  ['2000', link('plain discard')],
+  ['1000', link('plain connect')],
 ])('discards its copy on request only for a promoted peer, and only once: score %s', async (score, command) => {
   const node = new Node('StandAlone Secondary/Unknown Outdated/Outdated');
   node.files.set('/run/volume/100.discard', '').set('/run/known/reboot/node2/master-data', score);
@@ -342,7 +347,7 @@ it('has the fence handler started again while writes are held', async () => {
   expect(node.commands).toEqual([]);
   node.us += 61e6;
   await node.perform('monitor');
-  expect(node.commands).toEqual(['drbdadm disconnect --force pairbeat-100', 'drbdadm connect pairbeat-100']);
+  expect(node.commands).toEqual(['drbdadm disconnect --force pairbeat-100', link('plain connect')]);
 });
 
 it('does not make a mounted volume immutable', async () => {
@@ -407,7 +412,7 @@ it("disconnects from a peer whose disk hangs, and not from one that stalls toget
   expect(await commandsWith({ peer: hung })).toEqual([]);
   expect(await commandsWith({ peer: hung })).toEqual(['drbdadm disconnect --force pairbeat-100']);
   node.show('StandAlone Primary/Unknown UpToDate/Outdated');
-  expect([await commandsWith({ peer: hung }), await commandsWith({})]).toEqual([[], ['drbdadm connect pairbeat-100']]);
+  expect([await commandsWith({ peer: hung }), await commandsWith({})]).toEqual([[], [link('plain connect')]]);
 });
 
 it.each([
@@ -423,7 +428,7 @@ it.each([
   node.show('StandAlone Primary/Unknown UpToDate/Outdated');
   expect(await commandsIn(20)).toEqual([]);
   node.know(change);
-  expect(await commandsIn(seconds)).toEqual(['drbdadm connect pairbeat-100']);
+  expect(await commandsIn(seconds)).toEqual([link('plain connect')]);
 });
 
 it('takes no other disk for one that is only late, because that may be a clone', async () => {
@@ -563,4 +568,49 @@ it('keeps sync if the search of the folder fails halfway', async () => {
   node.outputs = { findmnt: 'rw,sync', find: 'database\n' };
   node.effects['find'] = () => false;
   expect([await node.perform('monitor'), remounts(node)]).toEqual([ocf.promoted, []]);
+});
+
+const record = '/run/volume/7790.link';
+const ownLink = `10.9.9.1 10.9.9.2 7790 ${volumeParameters.secret}`;
+
+function encryptedNode(words: string): Node {
+  const node = new Node(words);
+  node.parameters = { ...volumeParameters, encrypted: 'yes' };
+  node.files.set(record, ownLink);
+  return node;
+}
+
+it('connects without the secret in any argument', async () => {
+  const node = encryptedNode('StandAlone Secondary/Unknown UpToDate/DUnknown');
+  await node.perform('monitor');
+  expect([node.commands, node.input]).toEqual([[link('encrypted connect')], ownLink]);
+});
+
+it('turns the encryption on and off without ending the connection', async () => {
+  const node = encryptedNode(serving);
+  node.files.delete(record);
+  await node.perform('reload-agent');
+  expect(node.commands).toEqual([link('encrypted')]);
+  node.files.set(record, ownLink);
+  node.parameters = volumeParameters;
+  await node.perform('reload-agent');
+  expect(node.commands).toEqual([link('plain')]);
+});
+
+it('ends a connection whose addresses are no longer the encrypted ones', async () => {
+  const node = encryptedNode(serving);
+  node.parameters['hosts'] = 'node1=10.9.9.1 node2=10.9.9.3';
+  await node.perform('reload-agent');
+  expect(node.commands).toEqual(['drbdadm disconnect --force pairbeat-100', link('encrypted')]);
+});
+
+it.each([
+  ['leaves a working link alone', replica, 'up', []],
+  ['renews the keys of a link that does not connect', cutOff, 'up', [link('encrypted')]],
+  ['starts no program for the link while a takeover is near', cutOff, 'lost', []],
+])('%s', async (_, state, peerIs, commands) => {
+  const node = encryptedNode(state);
+  node.know({ peerIs });
+  await node.perform('monitor');
+  expect(node.commands).toEqual(commands);
 });

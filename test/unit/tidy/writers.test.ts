@@ -56,7 +56,7 @@ const direct: Readonly<Record<string, string>> = {
     postgresql/manager/cluster-link postgresql/manager/main bin/readiness-check daemon/readiness/node-readiness
     daemon/readiness/check-program
     agent-host/runners/running-units bin/unit-guard daemon/units/unit-programs io/agents/start-markers
-    io/agents/given-back-units`,
+    io/agents/given-back-units io/volume/esp`,
   'is repeated at each start':
     'daemon/startup/full-disk io/files/fifo io/files/private-directory io/files/trusted-path',
   'is temporary': `

@@ -84,10 +84,10 @@ const awaitStopped = (
 
 function firewallSteps({ blocks, nodes, settings }: VolumePlan, { pair }: TaskContext): TaskStep[] {
   return nodes.flatMap((node, side) =>
-    blocks[side]!.map(({ firewall, open, undo }) => {
+    blocks[side]!.map(({ firewall, port, open, undo }) => {
       const run = (commands: readonly Argv[]) => pair.on(node, volumeSteps).changeFirewall({ commands });
       return {
-        title: `Open TCP port ${settings.port} in ${firewall} on ${node}`,
+        title: `Open ${port === 0 ? 'the protocol ESP' : `TCP port ${settings.port}`} in ${firewall} on ${node}`,
         perform: () => run(open),
         // The rule may never have been added.
         undo: async () => success(await run(undo)),

@@ -193,7 +193,8 @@ export async function checkVolume(pair: RunningPair, request: VolumeRequest): Pr
     7790,
     used.flatMap(({ ports }) => ports),
   );
-  const link = await planLink(pair, cluster, port);
+  const secret = randomBytes(24).toString('hex');
+  const link = await planLink(pair, cluster, { port, secret, encrypt: request.encrypt });
   if (!link.ok) return link;
   const perNode = (values: readonly string[]) => Object.fromEntries(nodes.map((node, side) => [node, values[side]!]));
   const options = restrictionsAt(directory);
@@ -202,15 +203,16 @@ export async function checkVolume(pair: RunningPair, request: VolumeRequest): Pr
     minor,
     port,
     uuid: randomUUID(),
-    secret: randomBytes(24).toString('hex'),
+    secret,
     disks: perNode(disks.value.map(({ path }) => path)),
-    hosts: perNode(link.value.addresses),
+    hosts: link.value.hosts,
+    ...(link.value.encrypts ? { encrypted: 'yes' } : request.encrypt === false && { encrypted: 'no' }),
     ...(request.sync === false && { sync: 'no' }),
     ...(options !== '' && { options }),
   };
   return success({
     plan: {
-      ...{ id, settings, nodes, user, members, blocks: link.value.blocks },
+      ...{ id, settings, nodes, user, members, blocks: link.value.blocks, whyShared: link.value.whyShared },
       diskBytes: [disks.value[0].bytes, disks.value[1].bytes],
       isLogical: 'bytes' in request.disk,
       typedDisks: 'devices' in request.disk ? request.disk.devices : undefined,

@@ -1,5 +1,5 @@
 /** The request and the plan of `pairbeat add volume`, and the plan's text. */
-import type { VolumeSettings } from '../../../core/volume/settings.ts';
+import { isEncrypted, type VolumeSettings } from '../../../core/volume/settings.ts';
 import type { FirewallBlock } from '../../firewall.ts';
 import type { Both } from '../runner/running-pair.ts';
 import type { Summary } from '../runner/task.ts';
@@ -15,6 +15,7 @@ export interface VolumeRequest {
   readonly with?: string | undefined;
   readonly name?: string | undefined;
   readonly sync?: boolean | undefined;
+  readonly encrypt?: boolean | undefined;
 }
 
 export interface VolumePlan {
@@ -33,6 +34,14 @@ export interface VolumePlan {
   /** The folder in which each host keeps its original folder. */
   readonly kept: string;
   readonly blocks: Both<readonly FirewallBlock[]>;
+  readonly whyShared?: string;
+}
+
+function encryptionText({ settings, whyShared }: VolumePlan): string {
+  if (isEncrypted(settings)) return `IPsec encrypts the traffic${whyShared ? `, because ${whyShared}` : ''}.`;
+  return whyShared === ''
+    ? 'The link is private: it has no service address, no gateway and no known neighbour but the peer. So it is not encrypted.'
+    : 'Others on that network can read and change the data, because of --no-encrypt.';
 }
 
 /** The comparison reads both copies. The rest is for stopping and starting. */
@@ -68,8 +77,19 @@ export function describePlan(plan: VolumePlan): Summary {
       settings.sync === undefined
         ? "Each write waits for both disks, unless the folder holds only a database's data."
         : 'Only the writes that a program has synced survive a power cut, because of --no-sync.',
-      `DRBD replicates between ${hosts[here]} and ${hosts[there]}, on TCP port ${port}. The hosts authenticate each other, but the traffic is not encrypted.`,
+      `DRBD replicates between ${hosts[here]} and ${hosts[there]}, on TCP port ${port}. ${encryptionText(plan)}`,
     ],
-    data: { id, directory, with: user, disks, hosts, port, bytes, kept, stopSeconds: seconds, isEncrypted: false },
+    data: {
+      id,
+      directory,
+      with: user,
+      disks,
+      hosts,
+      port,
+      bytes,
+      kept,
+      stopSeconds: seconds,
+      isEncrypted: isEncrypted(settings),
+    },
   };
 }

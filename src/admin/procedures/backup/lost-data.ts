@@ -35,14 +35,16 @@ export const lostDatabases: RestorePart = (cib, addresses) =>
   });
 
 export const lostVolumes: RestorePart = (cib, addresses) =>
-  volumesIn(cib).map(({ id, clone, directory, disks }) => {
+  volumesIn(cib).map(({ id, clone, directory, disks, encrypted }) => {
     const follower = cib.configuration.resources.find(
       (one) => one.kind !== 'clone' && followsPrimary(cib, one.id, { clone: { id: clone } }),
     )?.id;
     // The command works on the host on which the user's address runs.
     const anchor = addresses.find((one) => (outermostParentOf(cib, one)?.id ?? one) === follower);
     return {
-      added: [{ id, params: Object.keys(parametersOf(settingsOf({}))), operations: volumeOperations }],
+      added: [
+        { id, params: Object.keys(parametersOf(settingsOf({ encrypted: 'yes' }))), operations: volumeOperations },
+      ],
       clone,
       advice({ hostOf, megabytes }) {
         const [node, peer] = hostOf(anchor);
@@ -52,7 +54,7 @@ export const lostVolumes: RestorePart = (cib, addresses) =>
           : `--device ${disks[node]} --peer-device ${disks[peer]}`;
         return [
           `Restore the files of ${directory} into that folder on ${node}, provide blank disks, and run there:`,
-          `  pairbeat add volume ${directory} ${disk}${follower ? ` --with ${follower}` : ''} --name ${id}`,
+          `  pairbeat add volume ${directory} ${disk}${follower ? ` --with ${follower}` : ''} --name ${id}${parseBoolean(encrypted) === undefined ? '' : parseBoolean(encrypted) ? ' --encrypt' : ' --no-encrypt'}`,
         ];
       },
     };

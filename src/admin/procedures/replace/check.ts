@@ -8,10 +8,12 @@ import { traitsOf } from '../../../core/agent-kit/traits.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
+import { isEncrypted } from '../../../core/volume/settings.ts';
 import { loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import type { AbsenceProof, StatusReport } from '../../../protocol/status.ts';
 import { readAttribute } from '../../attributes.ts';
 import { type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
+import { withEsp } from '../../firewall-rules.ts';
 import { findNode } from '../../nodes.ts';
 import { primitivesWithin } from '../../resources.ts';
 import { peerOf } from '../../witness-state.ts';
@@ -202,11 +204,9 @@ async function planChanges(
   }
   const incoming = (side: 0 | 1) => [
     ...incomingOn(side, successions, needs.devices, configuration.udpport),
-    ...data.volumes.map(({ succession, volume: { port } }) => ({
-      ...endOf(succession, side),
-      port,
-      protocol: 'tcp' as const,
-    })),
+    ...data.volumes.flatMap(({ succession, volume }) =>
+      withEsp({ ...endOf(succession, side), port: volume.port, protocol: 'tcp' }, isEncrypted(volume)),
+    ),
   ];
   const blocks = await newHost.steps.findBlocks({ links: incoming(1) });
   if (!blocks.ok) return blocks;

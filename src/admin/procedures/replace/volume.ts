@@ -3,6 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { type ConfiguredVolume, volumesIn } from '../../../core/volume/configured.ts';
+import { isEncrypted } from '../../../core/volume/settings.ts';
 import { readDrbdState } from '../../../io/health/drbd.ts';
 import type { DataReplacementPart } from '../features.ts';
 import type { Both, HostNetworks } from '../init/host.ts';
@@ -16,6 +17,7 @@ import { wipeDisk } from '../volume/disks.ts';
 import { createDockerVolume } from '../volume/docker.ts';
 import { checkFolder, measureFolder, setAside } from '../volume/folder.ts';
 import { volumeSteps } from '../volume/host-steps.ts';
+import { linkSteps, testPort } from '../volume/link-steps.ts';
 import { findMissingSoftware } from '../volume/needs.ts';
 import { type Succession, successorOf } from './addresses.ts';
 
@@ -52,6 +54,9 @@ export const newCopySteps = ({ node, ...directories }: NodeContext): NewCopyStep
             missing.push(`the ID ${id} for the ${database === 'group' ? 'group' : 'user'} ${name}`);
       }
       if (missing.length > 0) return failure('replace-missing', { host: node, missing: missing.join('; ') });
+      const [link, ends] = [linkSteps.on({ node, ...directories }), { ...volume, port: testPort }];
+      const tested = isEncrypted(volume) ? await link.encrypt(ends).finally(() => link.release(ends)) : undefined;
+      if (tested?.ok === false) return tested;
       const device = volume.disks[node]!;
       // A clone whose daemon still runs holds the disk.
       if ((readDrbdState(volume.minor)?.disk ?? 'Diskless') !== 'Diskless')
@@ -93,7 +98,8 @@ async function planVolume(
   if (!passwd.ok) return passwd;
   if (!group.ok) return group;
   const owners = { passwd: passwd.value, group: group.value };
-  const checked = await steps.checkVolume({ volume, dataBytes: source.value.dataBytes, owners });
+  const moved = { ...volume, hosts: { ...volume.hosts, [there]: succession.value.link[1].ip } };
+  const checked = await steps.checkVolume({ volume: moved, dataBytes: source.value.dataBytes, owners });
   return checked.ok ? success({ volume, succession: succession.value, ...checked.value }) : checked;
 }
 

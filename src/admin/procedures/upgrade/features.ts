@@ -9,6 +9,7 @@ import { addAlertTask } from '../alerts/tasks.ts';
 import { encryptDatabases } from '../postgresql/encrypt.ts';
 import { readSetting, replaceSetting } from '../rehearsal/setting.ts';
 import { runTask, type TaskParts } from '../runner/run-task.ts';
+import { encryptVolumes } from '../volume/encrypt.ts';
 import { makePrivate } from '../web/lifecycle.ts';
 import { localNode } from '../witness/local-node.ts';
 import { checkServer, secureQnetd } from '../witness/secure-server.ts';
@@ -85,5 +86,10 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
     effect:
       'a visitor sees only the verdict and the serving node, and Prometheus needs an account. Give it one first: "pairbeat add web --user prometheus --role viewer" prints its job',
     turnOn: makePrivate,
+  },
+  volumes: {
+    effect:
+      'IPsec protects their replication after a test, which slows large writes. firewalld and ufw are opened for ESP. To decline: crm resource param ID set encrypted no',
+    turnOn: encryptVolumes,
   },
 };

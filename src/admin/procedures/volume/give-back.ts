@@ -8,6 +8,7 @@ import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../du
 import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { dropInPath } from '../../../io/agents/unit-drop-in.ts';
 import { lockDirectory } from '../../../io/files/directory-lock.ts';
+import { releaseLink } from '../../../io/volume/esp.ts';
 import { systemctl } from '../init/host-changes.ts';
 import { runEach, runProgram } from '../init/systemd.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
@@ -97,12 +98,13 @@ async function mountIfCurrent({ node, ...directories }: NodeContext, volume: Kep
 export const giveBackSteps: StepTable<{
   readonly mountAlone: NodeStep<KeptVolume, unknown>;
   readonly readReleased: NodeStep<ConfiguredVolume, Metadata | undefined>;
-  readonly unlock: NodeStep<{ readonly directory: string }>;
+  readonly unlock: NodeStep<Pick<ConfiguredVolume, 'directory' | 'port'>>;
 }> = {
   name: 'volumeRemoval',
   on: ({ node, ...directories }) => ({
     readReleased: (volume) => readReleased(node, volume),
     async mountAlone(volume) {
+      await releaseLink(volume.port, directories.runDir);
       // After a boot of both hosts, the resumed command and this host's own hand-over can both get here.
       const folder = `${directories.runDir}/volume-removal`;
       makeDirectoryDurably(folder, 0o700);
@@ -110,7 +112,8 @@ export const giveBackSteps: StepTable<{
       if (lock === undefined) return failure('procedure-busy', { node });
       return mountIfCurrent({ node, ...directories }, volume).finally(lock.release);
     },
-    async unlock({ directory }) {
+    async unlock({ directory, port }) {
+      await releaseLink(port, directories.runDir);
       // It fails if the folder is missing, or its file system has no such attribute.
       if ((await runProgram(['chattr', '-i', directory])).ok) await runProgram(syncFileSystemOf(directory));
       return success(undefined);

@@ -3,12 +3,21 @@ import { existsSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { type Result, success } from '../../../core/base/result.ts';
 import { procDrbd } from '../../../core/volume/drbd-state.ts';
-import { drbdadmArguments, drbdFile, drbdName, drbdText, type VolumeSettings } from '../../../core/volume/settings.ts';
+import {
+  drbdadmArguments,
+  drbdFile,
+  drbdName,
+  drbdText,
+  isEncrypted,
+  linkOf,
+  type VolumeSettings,
+} from '../../../core/volume/settings.ts';
 import { removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { hasAgent } from '../../../io/agent-host/known-agents.ts';
 import { readDrbdState } from '../../../io/health/drbd.ts';
+import { releaseLink } from '../../../io/volume/esp.ts';
 import { type Argv, type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
-import type { Incoming } from '../../firewall-rules.ts';
+import { type Incoming, withEsp } from '../../firewall-rules.ts';
 import { runEach, runProgram } from '../init/systemd.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
@@ -25,6 +34,7 @@ import {
 import { createDockerVolume, findDockerRoot } from './docker.ts';
 import { checkFolder, putBack, setAside } from './folder.ts';
 import { findMissingSoftware } from './needs.ts';
+import { openLink } from './open-link.ts';
 
 export interface HostSurvey {
   readonly missing: readonly string[];
@@ -47,7 +57,7 @@ export interface VolumeSteps {
     { readonly database: 'passwd' | 'group'; readonly ids: readonly number[] },
     Readonly<Record<string, string>>
   >;
-  readonly findBlocks: NodeStep<{ readonly link: Incoming }, readonly FirewallBlock[]>;
+  readonly findBlocks: NodeStep<{ readonly link: Incoming; readonly encrypts?: boolean }, readonly FirewallBlock[]>;
   readonly changeFirewall: NodeStep<{ readonly commands: readonly Argv[] }>;
   readonly createLogicalVolume: NodeStep<VolumeSettings & { readonly bytes: number }, unknown>;
   /** Starts DRBD outside the cluster, on an empty copy. */
@@ -89,8 +99,8 @@ async function takeDown({ minor }: VolumeSettings): Promise<Result<unknown>> {
 
 export const volumeSteps: StepTable<VolumeSteps> = {
   name: 'volume',
-  on: ({ node, runDir }) => ({
-    survey: async () => success(await survey(runDir)),
+  on: ({ node, ...directories }) => ({
+    survey: async () => success(await survey(directories.runDir)),
     checkFolder: async ({ directory }) => checkFolder(node, directory),
     examineDisk: ({ device, uuid }) => examineDisk(node, device, uuid),
     volumeGroups: async () => success(await listVolumeGroups()),
@@ -102,7 +112,7 @@ export const volumeSteps: StepTable<VolumeSteps> = {
       }
       return success(names);
     },
-    findBlocks: async ({ link }) => success(await findFirewallBlocks([link])),
+    findBlocks: async ({ link, encrypts }) => success(await findFirewallBlocks(withEsp(link, encrypts))),
     changeFirewall: ({ commands }) => runEach(runProgram, commands),
     createLogicalVolume: ({ disks, bytes, uuid }) => createLogicalVolume(disks[node]!, bytes, uuid),
     bringUp: (settings) =>
@@ -112,13 +122,23 @@ export const volumeSteps: StepTable<VolumeSteps> = {
         () => createMetadata(node, settings.disks[node]!, settings, settings.isRepeated),
         async () => {
           replaceDurably(drbdFile(settings.minor), drbdText(settings, { node, hostname: hostname() }), 0o600);
-          return runProgram(['drbdadm', ...drbdadmArguments(settings.minor, 'up')]);
+          const verbs = ['new-resource', 'new-minor', 'attach'];
+          return runEach(
+            runProgram,
+            verbs.map((verb) => ['drbdadm', ...drbdadmArguments(settings.minor, verb)]),
+          );
         },
+        () =>
+          openLink(settings.minor, linkOf(settings, node), directories, [
+            isEncrypted(settings) ? 'encrypted' : 'plain',
+            'connect',
+          ]),
       ),
     takeDown,
     wipe: (settings) =>
       inOrder(
         () => takeDown(settings),
+        async () => success(await releaseLink(settings.port, directories.runDir)),
         () => wipeDisk(node, settings.disks[node]!, settings.uuid),
         () => removeLogicalVolume(settings.disks[node]!, settings.uuid),
       ),

@@ -3,6 +3,7 @@
  * longer authenticate each other's packets.
  */
 import type { Command } from 'commander';
+import { renewLinkKeys } from '../../../admin/procedures/volume/renew-keys.ts';
 import { ask } from '../../../client/connection.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
@@ -24,6 +25,7 @@ export function addReloadKeys(program: Command, session: Session): void {
     const args = { ...(dryRun ? { dryRun } : {}), ...(force ? { force } : {}) };
     const answer = await ask(runDir, 'reloadKeys', args);
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
+    if (!dryRun) await renewLinkKeys(directoriesOf(session, options));
     const { changed, signsWith, accepts } = answer.value;
     const numbers = accepts.map(({ index }) => index).join(', ');
     const now = dryRun ? 'would sign' : 'signs';

@@ -19,6 +19,7 @@ import {
   writePrivate,
 } from '../../../admin/keys/authkeys-file.ts';
 import { type KeyRotation, rotationIn, signingWith, withKey, withoutKey } from '../../../admin/keys/authkeys-text.ts';
+import { renewLinkKeys } from '../../../admin/procedures/volume/renew-keys.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Directories } from '../../../protocol/directories.ts';
@@ -137,6 +138,7 @@ async function readState(
     const { dryRun } = options;
     const read = await ask(runDir, 'reloadKeys', { dryRun });
     if (!read.ok) return read;
+    if (!dryRun) await renewLinkKeys(options.directories);
     if (read.value.changed && !hasBegun)
       options.print(
         dryRun

@@ -19,6 +19,8 @@ export const addVolume: TaskCommand<VolumeFlags> = {
       .option('--volume-group <name>', 'the LVM group for --size (default: the one with enough space)')
       .option('--name <name>', "the name of the resource (default: the folder's name)")
       .option('--no-sync', 'let writes return before the disks have them, because the writer calls fsync itself')
+      .option('--encrypt', 'encrypt the replication on a private link too')
+      .option('--no-encrypt', 'replicate in plain text on a link that others share')
       .option('--with <name>', "the group or service that uses the folder (default: the address's group)"),
   run: async (call) => (await import('./run-add-volume.ts')).runAddVolume(call),
 };

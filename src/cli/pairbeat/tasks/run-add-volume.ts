@@ -17,6 +17,7 @@ export interface VolumeFlags {
   readonly with?: string;
   readonly name?: string;
   readonly sync?: boolean;
+  readonly encrypt?: boolean;
 }
 
 const usage = (reason: string): Result<never> => failure('usage', { reason });
@@ -46,7 +47,12 @@ export function readVolumeRequest(typed: string | undefined, flags: VolumeFlags)
   if (name !== undefined && !/^[a-z][\w-]{0,39}$/i.test(name))
     return usage('--name takes up to 40 letters, digits, "_" and "-", and begins with a letter.');
   const disk = readDisk(flags);
-  const choices = { with: optional(flags.with), name, ...(flags.sync === false && { sync: false }) };
+  const choices = {
+    with: optional(flags.with),
+    name,
+    encrypt: flags.encrypt,
+    ...(flags.sync === false && { sync: false }),
+  };
   return disk.ok ? success({ directory: resolve(path), disk: disk.value, ...choices }) : disk;
 }
 

@@ -8,7 +8,11 @@ import { folder, oldFolder } from './services.ts';
 
 const secondFolder: string = '/srv/mail';
 
-async function withoutFencing({ site }: VolumePair, host: KernelHost, work: () => Promise<unknown>): Promise<void> {
+export async function withoutFencing(
+  { site }: VolumePair,
+  host: KernelHost,
+  work: () => Promise<unknown>,
+): Promise<void> {
   const [orders, lines] = [site.strip.orders.length, host.log.length];
   await work();
   assert.deepEqual(site.strip.orders.slice(orders), []);

@@ -12,6 +12,7 @@ import { FakePair } from '../resources/fake-pair.ts';
 
 const world = vi.hoisted(() => ({
   calls: [] as string[],
+  linkCalls: [] as string[],
   answers: {} as Record<string, () => Result<unknown>>,
   users: [] as string[],
   nested: undefined as string | undefined,
@@ -33,7 +34,7 @@ vi.mock('../../../../../src/admin/procedures/volume/folder.ts', async (original)
   restrictionsAt: () => 'nosuid,nodev',
 }));
 
-beforeEach(() => void Object.assign(world, { calls: [], answers: {}, users: [], nested: undefined }));
+beforeEach(() => void Object.assign(world, { calls: [], linkCalls: [], answers: {}, users: [], nested: undefined }));
 
 const answers: Record<string, unknown> = {
   survey: { missing: [], hasAgent: true, minors: [100], ports: [7790] },
@@ -73,12 +74,17 @@ async function setUp(fencing: object | null = { devices: [{}] }, more = '') {
       return success({ cluster: { ...cluster, resources }, groups: [], nodes: [], fencing } as never);
     },
     on: (node, table) =>
-      table.name !== 'volume'
-        ? base.on(node, table)
-        : stepsThrough(async (step) => {
-            if (!Object.hasOwn(answers, step) && step !== 'checkFolder') world.calls.push(`${node} ${step}`);
-            return world.answers[`${node} ${step}`]?.() ?? success(answers[step]);
-          }),
+      table.name === 'volumeLink'
+        ? stepsThrough(async (step) => {
+            world.linkCalls.push(`${node} ${step}`);
+            return world.answers[`${node} ${step}`]?.() ?? success('');
+          })
+        : table.name !== 'volume'
+          ? base.on(node, table)
+          : stepsThrough(async (step) => {
+              if (!Object.hasOwn(answers, step) && step !== 'checkFolder') world.calls.push(`${node} ${step}`);
+              return world.answers[`${node} ${step}`]?.() ?? success(answers[step]);
+            }),
   };
   const task = { ...addVolume, report: async () => ({ lines: [], data: {} }) };
   const add = (changes = {}) => fake.runs.run(task, { ...request, ...changes }, { pair });
@@ -129,6 +135,28 @@ it.each([
   const read = readVolumeRequest(request.directory, { device: '/dev/sdb', sync });
   await add(read.ok ? read.value : expect.unreachable());
   expect(volumesIn(fake.cib).map((one) => [one.options, one.sync])).toEqual([['nosuid,nodev', value]]);
+});
+
+it.each([
+  ['', undefined, undefined],
+  ['', true, 'yes'],
+  ['eth0 has a gateway', undefined, 'yes'],
+  ['eth0 has a gateway', false, 'no'],
+])('sets the parameter encrypted for the link %j and the flag %s to %s', async (whyShared, encrypt, value) => {
+  const { fake, add } = await setUp();
+  world.answers['node2 whyShared'] = () => success(whyShared);
+  const read = readVolumeRequest(request.directory, { device: '/dev/sdb', ...(encrypt !== undefined && { encrypt }) });
+  await add(read.ok ? read.value : expect.unreachable());
+  expect(volumesIn(fake.cib).map(({ encrypted }) => encrypted)).toEqual([value]);
+});
+
+it('changes nothing if a kernel cannot encrypt a shared link', async () => {
+  const { fake, add } = await setUp();
+  const before = fake.cib;
+  world.answers['node1 whyShared'] = () => success('eth0 has a gateway');
+  world.answers['node2 encrypt'] = () => failure('volume-cannot-encrypt', { node: 'node2', reason: 'No ESP.' });
+  expect(await add()).toMatchObject({ problem: { code: 'volume-cannot-encrypt' } });
+  expect([fake.cib, world.calls, world.linkCalls.slice(-2)]).toEqual([before, [], ['node1 release', 'node2 release']]);
 });
 
 it('never lets the service start on the empty mount point, and asks to be continued', async () => {
