@@ -46,6 +46,11 @@ it('has no note for a pair without a unit that lacks only features for units', (
   expect([lacks, note]).toEqual([['guard'], undefined]);
 });
 
+it('names the encryption if either node has found a plain volume on a shared link', () => {
+  const readiness = [{ findings: [] }, { findings: [{ code: 'plain-volume' }] }];
+  expect(report(chosenOff, {}, { ...inputsWith(true), readiness }).note).toContain('the encryption of volumes');
+});
+
 it('has no note while the peer runs Heartbeat', () => {
   expect(report({}, {}, inputsWith(false), { product: 'heartbeat' }).note).toBeUndefined();
 });

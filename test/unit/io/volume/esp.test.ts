@@ -24,7 +24,7 @@ vi.mock('../../../../src/io/volume/drbd-connect.ts', () => ({ connectDrbd: () =>
 
 const folder = mkdtempSync(`${tmpdir()}/esp-`);
 afterAll(() => rmSync(folder, { recursive: true }));
-const directories = { haDir: folder, runDir: folder, stateDir: folder };
+const directories = { haDir: folder, runDir: folder, stateDir: folder, logDir: folder };
 const first = { own: '10.0.0.1', peer: '10.0.0.2', port: 7790, secret: 'a'.repeat(48) };
 const second = { ...first, own: first.peer, peer: first.own };
 const [oldKey, newKey] = [`1 sha256 ${'1'.repeat(64)}\n`, `2 aes256gcm ${'2'.repeat(64)}\n`];

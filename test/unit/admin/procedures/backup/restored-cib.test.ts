@@ -62,6 +62,17 @@ colocation retired-with-db inf: retired db-address
 });
 
 it.each([
+  ['yes', ' --encrypt'],
+  ['no', ' --no-encrypt'],
+])('keeps the choice encrypted=%s of a volume', async (value, option) => {
+  const { commands } = await restore(`
+primitive www ocf:pairbeat:Volume params directory="/var/www" disks="node1=/dev/sdb node2=/dev/sdb" encrypted=${value}
+clone www-clone www meta promotable=true
+`);
+  expect(commands[0]?.split('--name www')[1]).toBe(option);
+});
+
+it.each([
   ['node1=/dev/sdb node2=/dev/sdc', '--device /dev/sdc --peer-device /dev/sdb'],
   ['node1=/dev/data/pairbeat-www node2=/dev/data/pairbeat-www', '--size 200M'],
 ])('starts no service on the empty folder of a volume on %s', async (disks, options) => {
