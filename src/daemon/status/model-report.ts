@@ -102,7 +102,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
       .filter((alarm) => !followsFromSickness(node, self, alarm))
       .map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
     // The word of the protection shows only one state, and a blocker takes its place.
-    ...(pair.state === 'UNPROTECTED' && blockers.length > 0
+    ...(isPairReady && pair.state === 'UNPROTECTED' && blockers.length > 0
       ? [{ ...ofPair, text: `The pair is UNPROTECTED. ${ofPair.text}` }]
       : []),
   ];
