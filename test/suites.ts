@@ -214,7 +214,7 @@ export const suites: readonly Suite[] = [
     program: program(
       'system/tasks/volume.ts',
       ...['bystanders', 'hung-secondary', 'hung-primary', 'ext4-error'].map((name) => `strip/${name}`),
-      ...['encrypted', '--deadtime', '10'],
+      ...['--deadtime', '10'],
     ),
     needs: ['hosts', 'kernels'],
     load: 'alone',

@@ -17,7 +17,7 @@ export const volumeMessages = {
     advice: 'Run "systemctl restart heartbeat" there. Its services then move to the peer.',
   },
   'volume-cannot-encrypt': {
-    what: '{node} cannot encrypt the replication: {reason}',
+    what: '{node} cannot encrypt the replication ({reason}).',
     advice:
       'It needs the programs ip and tc, and the kernel modules xfrm_user, esp4 or esp6, authenc, echainiv, sch_ingress, cls_flower and act_gact. To replicate in plain text instead, use "add volume --no-encrypt", or set the parameter encrypted of an existing volume to no.',
   },
@@ -26,7 +26,7 @@ export const volumeMessages = {
     advice:
       'End any maintenance mode, admit the IP protocol ESP (50) in every firewall between the hosts, and repeat the command.',
   },
-  'volume-link-failed': { what: "The volume's link could not be set up, so the copies may not connect: {reason}" },
+  'volume-link-failed': { what: "The volume's link could not be set up, so the copies may not connect ({reason})." },
   'volume-not-active': {
     what: '{user} runs on {node}, so that host has the current content of the folder.',
     advice: 'Run this command on {node}.',

@@ -12,7 +12,8 @@ export async function whyShared(
 ): Promise<string | undefined> {
   const device = deviceIn(await ip('-o', 'address', 'show', 'to', own));
   const routes = device && (await ip('route', 'show', 'table', 'all', 'dev', device));
-  if (!device || !routes) return `the network of ${own} is unknown`;
+  const table = routes && (await ip('neighbour', 'show', 'dev', device));
+  if (!routes || table === undefined) return `the network of ${own} is unknown`;
   const networks = (routes.match(/(?<=^(local )?)[\da-f]*[.:][\da-f.:/]+/gm) ?? []).map((one) => one.split('/'));
   const isOnLink = (address: string): boolean =>
     networks.some(([base = '', bits = base.includes(':') ? 128 : 32]) => {
@@ -23,7 +24,7 @@ export async function whyShared(
   const served = serviceAddresses.find((address) => ipaddr.isValid(address) && isOnLink(address));
   if (served !== undefined) return `${device} has the service address ${served}`;
   if (/^default | via /m.test(routes) || !isOnLink(peer)) return `${device} has a gateway`;
-  const neighbours = [...((await ip('neighbour', 'show', 'dev', device)) ?? '').matchAll(/^(\S+) lladdr (\S+)/gm)];
+  const neighbours = [...table.matchAll(/^(\S+) lladdr (\S+)/gm)];
   const peerHardware = neighbours.find(([, address]) => address === peer)?.[2];
   const other = neighbours.find(([, , hardware]) => hardware !== peerHardware)?.[1];
   return other && `${device} has the neighbour ${other}`;

@@ -52,8 +52,12 @@ function kernelUsers(host: VolumeHost, { resources }: CheckContext, directory: s
 }
 
 async function plainLink(host: VolumeHost, context: CheckContext, volume: VolumeSettings): Promise<ReadinessFinding[]> {
-  const ip = (...args: string[]) =>
-    host.run('ip', args).then((end) => (end.kind === 'exited' ? end.output : undefined));
+  async function ip(...args: string[]): Promise<string | undefined> {
+    const end = await host.run('ip', args);
+    // The previous result then stays, so that a busy host does not take a private link for a shared one.
+    if (end.kind === 'timeout') throw new Error('ip takes too long');
+    return end.kind === 'exited' ? end.output : undefined;
+  }
   const why = !volume.encrypted && (await whyShared(linkOf(volume, context.self), context.clusterAddresses, ip));
   const text = `${volume.directory} is replicated in plain text, and others may read it, because ${why}. "pairbeat upgrade" encrypts it.`;
   return why ? [{ level: 'note', code: findingCodes.plainVolume, text }] : [];

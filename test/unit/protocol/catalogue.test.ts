@@ -51,6 +51,7 @@ const otherHyphenatedWords = new Set(
     a-z
     acknowledge-split
     list-units
+    ko-count ping-int ping-timeout connect-int socket-check-timeout max-buffers
     pairbeat-serve
     sandbox-permit
     planned-work

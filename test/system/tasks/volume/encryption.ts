@@ -30,6 +30,10 @@ export const encrypted: Fault = async (pair, { primary, secondary }) => {
   const states = async (): Promise<string[]> => (await primary.must(['ip', 'xfrm', 'state'])).match(/spi \w+/g) ?? [];
   assert(await leaks(primary), 'The capture misses plain data, or a private link is encrypted.');
   await primary.must(['ip', 'neighbour', 'add', '10.9.9.77', 'lladdr', '02:00:00:00:00:77', 'dev', 'eth1']);
+  await until('the status names the plain volume', async () => {
+    await primary.run(['pairbeat', 'readiness']);
+    return (await primary.status())?.upgrade?.lacks.includes('volumes') === true;
+  });
   await withoutFencing(pair, primary, async () => {
     await primary.must(['pairbeat', 'upgrade', '--yes']);
     assert(!(await leaks(primary)), 'The upgrade has left the link plain.');

@@ -26,6 +26,10 @@ it.each<[string, string, string[], string | undefined]>([
   expect(await whyShared({ own: '10.9.9.1', peer: '10.9.9.2' }, served, async (word) => answers[word])).toBe(why);
 });
 
-it('takes a link that it cannot examine for a shared one', async () => {
-  expect(await whyShared({ own: '10.9.9.1', peer: '10.9.9.2' }, [], async () => undefined)).toContain('unknown');
+it.each(['-o', 'route', 'neighbour'])('takes a link for a shared one if ip %s fails', async (failing) => {
+  const answers: Record<string, string> = { '-o': '3: eth1', route: routes, neighbour: neighbours };
+  delete answers[failing];
+  expect(await whyShared({ own: '10.9.9.1', peer: '10.9.9.2' }, [], async (word) => answers[word])).toContain(
+    'unknown',
+  );
 });
