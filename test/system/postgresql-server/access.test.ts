@@ -219,13 +219,20 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
       }
       const sleepers = "FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
       await soon(async () => expect(await primary.sql(`SELECT count(*) ${sleepers}`)).toBe('4'));
-      const refusal = await steps.checkClients(inputOf(primary));
+      const refusal = await steps.checkClients({ ...inputOf(primary), watchMs: 0 });
       expect(refusal.ok || String(refusal.problem.fields['clients']).split(', ').sort()).toEqual([
         'admin from 127.0.0.1 (a superuser)',
         'app from 127.0.0.1 (no TLS)',
       ]);
       await primary.sql(`SELECT pg_terminate_backend(pid) ${sleepers} AND usename IN ('app', 'admin')`);
-      await soon(async () => expect(await steps.checkClients(inputOf(primary))).toMatchObject({ ok: true }));
+      await soon(async () =>
+        expect(await steps.checkClients({ ...inputOf(primary), watchMs: 0 })).toMatchObject({ ok: true }),
+      );
+      let isWatching = true;
+      const watched = steps.checkClients({ ...inputOf(primary), watchMs: 5000 }).finally(() => (isWatching = false));
+      const brief = `postgres://app:${encodeURIComponent(password)}@127.0.0.1:${primary.port}/postgres?sslmode=disable`;
+      while (isWatching) await runProgram(primary.installation, 'psql', ['-Xw', brief, '-c', 'SELECT pg_sleep(0.2)']);
+      expect(await watched).toMatchObject({ problem: { fields: { clients: 'app from 127.0.0.1 (no TLS)' } } });
       await steps.restrictClients(inputOf(primary));
       expect(await findings(primary)).toBe('');
       for (const user of ['admin', encodeURIComponent('o"dd, $1 é')])

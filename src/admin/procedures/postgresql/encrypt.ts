@@ -32,7 +32,7 @@ async function encryptDatabase(context: TaskContext, database: Database): Promis
   );
   if (!tested.ok) return Promise.all(undo.map((restore) => restore())).then(() => tested);
   return inOrder(
-    ...steps.map((node) => () => node.checkClients(input)),
+    ...steps.map((node, at) => () => node.checkClients({ ...input, watchMs: at === 0 ? 20_000 : 2000 })),
     ...steps.map((node) => () => node.restrictClients(input)),
   );
 }

@@ -26,7 +26,7 @@ function generalChanges(status: StatusReport): string[] {
     ],
     [
       has('volume'),
-      'A volume that holds more than a database is mounted with sync, which slows small writes. If its writer calls fsync, run "crm resource param ID set sync no". A volume also gets nosuid, nodev and noexec from the file system around it.',
+      'A volume that holds more than a database is mounted with sync, which slows small writes. If its writer calls fsync, run "crm resource param ID set sync no" after this command. A volume also gets nosuid, nodev and noexec from the file system around it.',
     ],
     [
       has('postgresql'),

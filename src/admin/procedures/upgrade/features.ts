@@ -79,17 +79,17 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
   },
   database: {
     effect:
-      'the replica reconnects with TLS. The rule for clients that Pairbeat has added then requires TLS and refuses superusers, unless such a client is connected. A client that is not connected now cannot be checked.',
+      'the replica reconnects with TLS. The rule for clients that Pairbeat has added then requires TLS and refuses superusers, unless such a client connects within 20 s. If one connects only now and then, first give it its own rule in pg_hba.conf. To decline: --skip database',
     turnOn: encryptDatabases,
   },
   web: {
     effect:
-      'a visitor sees only the verdict and the serving node, and Prometheus needs an account. Give it one first: "pairbeat add web --user prometheus --role viewer" prints its job',
+      'a visitor sees only the verdict and the serving node, and Prometheus needs an account. Give it one first: "pairbeat add web --user prometheus --role viewer" prints its job. To decline: --skip web',
     turnOn: makePrivate,
   },
   volumes: {
     effect:
-      'IPsec protects their replication after a test, which slows large writes. firewalld and ufw are opened for ESP. To decline: crm resource param ID set encrypted no',
+      'IPsec protects their replication after a test, which slows large writes. firewalld and ufw are opened for ESP. To decline: --skip volumes, and afterwards crm resource param ID set encrypted no',
     turnOn: encryptVolumes,
   },
 };

@@ -26,15 +26,16 @@ type Check = Promise<Result<Checked<TaskOutcome>>>;
 const settleMs = 60_000;
 const codes = { interrupted: 'procedure-interrupted', notConfirmed: 'procedure-not-confirmed' } as const;
 
-export async function upgrade(parts: TaskParts): Promise<RunResult<TaskOutcome>> {
+/** This run leaves the features in `skipped` off. */
+export async function upgrade(parts: TaskParts, skipped: readonly string[] = []): Promise<RunResult<TaskOutcome>> {
   const indented = { ...parts, progress: (line: string) => parts.progress(`  ${line}`) };
-  const result = await runProcedure({ codes, check: () => check(indented) }, parts);
+  const result = await runProcedure({ codes, check: () => check(indented, skipped) }, parts);
   return result.ok || !result.problem.rollback
     ? result
     : { ok: false, problem: { ...result.problem, rollback: 'kept' } };
 }
 
-async function check(parts: TaskParts): Check {
+async function check(parts: TaskParts, skipped: readonly string[]): Check {
   const { pair } = parts;
   const [self, peer] = pair.nodes;
   const idle = await inOrder(
@@ -55,7 +56,7 @@ async function check(parts: TaskParts): Check {
   );
   if (!status.ok) return status;
   const isCurrent = (node: string): boolean => status.value.upgrade?.builds[node] === installedBuild();
-  return pair.nodes.every(isCurrent) ? plan(parts, status.value) : planDaemons(parts, isCurrent);
+  return pair.nodes.every(isCurrent) ? plan(parts, status.value, skipped) : planDaemons(parts, isCurrent);
 }
 
 /** The package normally does this. The rest of the plan needs the new daemons. */
@@ -118,10 +119,11 @@ function clientsText(status: StatusReport, restarts: readonly string[]): { isInt
   };
 }
 
-async function plan(parts: TaskParts, status: StatusReport): Check {
+async function plan(parts: TaskParts, status: StatusReport, skipped: readonly string[]): Check {
   const { pair } = parts;
   const { runDir } = pair.directories;
-  const features = status.upgrade?.lacks ?? [];
+  const lacks = status.upgrade?.lacks ?? [];
+  const features = lacks.filter((one) => !skipped.includes(one));
   const ordered = await planRestarts(parts, status);
   if (!ordered.ok) return ordered;
   const restarts = ordered.value;
@@ -131,11 +133,12 @@ async function plan(parts: TaskParts, status: StatusReport): Check {
     rehearsal: status.rehearsal?.isChosen ? status.rehearsal : undefined,
   };
   const declined = (['guard', 'health', 'rehearsal'] as const).filter(
-    (one) => settings[one]?.isOn === false && !features.includes(one),
+    (one) => settings[one]?.isOn === false && !lacks.includes(one),
   );
   const stays = [
     ...changesFor(status, restarts),
     ...declined.map((one) => `You have turned ${featureNames[one]} off, and it stays off.`),
+    ...lacks.flatMap((one) => (skipped.includes(one) ? `You have skipped ${featureNames[one]}.` : [])),
   ];
   const chosen = features.includes('requests') ? await chooseRequests(nodeAsker(runDir), pair.nodes, {}) : success([]);
   if (!chosen.ok) return chosen;
@@ -153,7 +156,10 @@ async function plan(parts: TaskParts, status: StatusReport): Check {
       async perform() {
         const result = await featureSteps[feature].turnOn(parts, chosen.value);
         if (!result.ok && failed !== undefined) parts.warn(result.problem);
-        if (!result.ok) failed ??= result;
+        else if (!result.ok) {
+          failed = result;
+          parts.progress('This step has failed. The reason follows after the last step.');
+        }
         return feature === features.at(-1) ? (failed ?? result) : success(undefined);
       },
     })),

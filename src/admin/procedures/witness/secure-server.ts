@@ -12,7 +12,7 @@ import { testPort } from './server-access.ts';
 import type { WitnessChoice } from './steps.ts';
 
 export const securingText: string =
-  'qnetd admits clients without a certificate, so it is restarted with "-s req -c on". That stays, and applies to all its clients. No connected one is locked out.';
+  'qnetd admits clients without a certificate, so it is restarted with "-s req -c on". All its connected clients have one. Any other client needs one from then on.';
 
 /** Runs a script on the machine of qnetd. A failure shows the commands that secure the server by hand. */
 async function onServer({ addresses: [address = ''] }: WitnessChoice, login: string | undefined, script: string) {

@@ -1,5 +1,7 @@
 /** Gives a server TLS and the rules that require it, for the set-up and for `pairbeat upgrade`. */
+
 import { dirname, join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { failure, success } from '../../../../core/base/result.ts';
 import {
   clientRule,
@@ -36,8 +38,8 @@ interface EncryptionSteps {
   readonly restore: Step<void, { texts: Texts }>;
   /** Runs on the primary. It ends a plain stream, and succeeds once the replica has an encrypted one. */
   readonly test: Step;
-  /** Fails if the new rules would refuse a connected client. */
-  readonly checkClients: Step;
+  /** Fails if the new rules would refuse a client that is seen within `watchMs`. */
+  readonly checkClients: Step<void, { watchMs: number }>;
   readonly restrictClients: Step;
 }
 
@@ -108,13 +110,18 @@ export const encryptionSteps: StepTable<EncryptionSteps> = {
       if (isOffered) await select('pg_terminate_backend(pid)', 'NOT ssl');
       return isEncrypted ? success(undefined) : failure('postgresql-tls-failed', { log: installation.logFile });
     },
-    async checkClients({ hints }) {
+    async checkClients({ hints, watchMs }) {
       const installation = unwrap(await findInstallation(hints));
       const { hbaFile } = readConfiguration(installation);
       const lines = readFile(installation.user, hbaFile)?.text.split('\n') ?? [];
       const rules = readRules(installation.user, hbaFile);
       const sql = `SELECT DISTINCT usename, datname, host(client_addr), ssl FROM ${sessions} AND datname IS NOT NULL AND (rolsuper OR NOT ssl)`;
-      const clients = unwrap(await queryOnce(installation, sql, { timeoutMs: 30_000 })).flatMap((row) => {
+      const sample = async () => unwrap(await queryOnce(installation, sql, { timeoutMs: 30_000 }));
+      const rows = [...(await sample())];
+      // PHP and many pools are connected only while they work.
+      for (const end = performance.now() + watchMs; performance.now() < end; await delay(50))
+        rows.push(...(await sample()));
+      const clients = rows.flatMap((row) => {
         const [role, database, address, hasTls] = [row['usename']!, row['datname']!, row['host']!, row['ssl'] === 't'];
         return decidingRules(rules, { role, database, address, hasTls }).some(({ line }) =>
           clientRule.test(lines[line] ?? ''),

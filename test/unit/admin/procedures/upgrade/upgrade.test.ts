@@ -94,17 +94,20 @@ function stepsOf(node: string) {
   };
 }
 
-function run(changes: Partial<TaskParts> = {}) {
+function run(changes: Partial<TaskParts> = {}, skipped: string[] = []) {
   const directories = { runDir: '/nowhere/run', stateDir: '/nowhere' };
   const pair = { nodes: names, directories, on: stepsOf, status: async () => success(status()), async pause() {} };
-  return upgrade({
-    pair,
-    interrupted: new AbortController().signal,
-    progress() {},
-    confirm: async () => true,
-    showPlan: (lines: string[]) => (world.plan = lines.join('\n')),
-    ...changes,
-  } as unknown as TaskParts);
+  return upgrade(
+    {
+      pair,
+      interrupted: new AbortController().signal,
+      progress() {},
+      confirm: async () => true,
+      showPlan: (lines: string[]) => (world.plan = lines.join('\n')),
+      ...changes,
+    } as unknown as TaskParts,
+    skipped,
+  );
 }
 
 const features = ['guard', 'health', 'requests'];
@@ -157,6 +160,11 @@ it.each(whole.slice(0, -1))(
     expect(world.log).toEqual(features.includes(event) ? [...whole.filter((one) => one !== event), event] : whole);
   },
 );
+
+it('leaves a skipped feature to a later run', async () => {
+  await run({}, ['health']);
+  expect([world.lacks, world.plan]).toEqual([['health'], expect.stringContaining('skipped health failover')]);
+});
 
 it('leaves a guard off that was turned off, and says so', async () => {
   world.lacks = ['health'];
