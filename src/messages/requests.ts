@@ -18,11 +18,6 @@ export const requestMessages = {
     meaning: 'The clients had blocked it, so it is neither restarted nor moved.',
     advice: 'Give the server a read timeout or a proxy, or block those clients.',
   },
-  'request-unclear': {
-    what: 'The clients of {unit} could not be held off or dropped.',
-    meaning: 'They may be the cause, so a silent unit is restarted, but not moved.',
-    advice: 'Install nftables, and use a kernel with CONFIG_INET_DIAG_DESTROY.',
-  },
   'request-kills': {
     what: '{unit} answers no request and does not stop, so its processes are killed.',
     advice: 'See "journalctl -u {unit}" for the cause of the hang.',

@@ -172,8 +172,7 @@ export class RequestMonitor {
       sample: (threadsMax) => programs.sample(unit, threadsMax),
       async tryWithoutClients(request) {
         const outcome = await programs.tryWithoutClients(unit, request);
-        if (outcome !== 'fails')
-          log.write('warning', { code: outcome === 'passes' ? 'request-held' : 'request-unclear', fields: { unit } });
+        if (outcome === 'passes') log.write('warning', { code: 'request-held', fields: { unit } });
         return outcome;
       },
       isHostSick: () => (sicknessOf(node().attributes.hidden)?.stage ?? 'recovering') !== 'recovering',

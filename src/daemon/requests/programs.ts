@@ -64,7 +64,8 @@ export function servicePrograms(host: Pick<AgentHost, 'runHook'>, runDir: string
     async tryWithoutClients(unit, request) {
       const order: SurveyOrder = { services: [], proposes: false, trial: { unit, request } };
       const said = (await run(serviceSurveyQueue, process.execPath, [program, '', JSON.stringify(order)]))?.said;
-      return said === 'passes' || said === 'fails' ? said : 'unclear';
+      // A hung unit must be recovered even if its trial has no outcome.
+      return said === 'passes' ? said : 'fails';
     },
     async property(unit, name) {
       const shown = await systemctl(unit, 'show', `--property=${name}`, '--value');

@@ -219,21 +219,21 @@ export class RequestWatch {
     const restarts = isDue && this.#parts.mayRestart();
     const isNewRecovery = restarts || (this.#givenUp === undefined && this.#parts.mayMove());
     // No client can send a signal.
-    if (isNewRecovery && activity !== 'stopped' && !(await this.#failsWithoutClients(wait, request, restarts))) return;
+    if (isNewRecovery && activity !== 'stopped' && !(await this.#failsWithoutClients(wait, request))) return;
     const atMs = this.#parts.nowMs();
     if (restarts) wait.restart = { atMs, isDone: false };
     else this.#givenUp = this.#parts.mayMove() ? { cause: wait.failure.cause, atMs, isShared: false } : undefined;
   }
 
   /** It runs only in place of a recovery, which would drop the same connections. */
-  async #failsWithoutClients(wait: Wait, request: AddressedRequest, restarts: boolean): Promise<boolean> {
+  async #failsWithoutClients(wait: Wait, request: AddressedRequest): Promise<boolean> {
     const run = this.#run!;
     [this.#isJudging, wait.trial] = [true, 'running'];
     wait.trial = await this.#parts.tryWithoutClients(request);
     this.#isJudging = false;
     if (wait !== this.#wait || run !== this.#run) return false;
-    if (wait.trial === 'passes') [run.hasPassed, this.#start, wait.restart] = [true, 'over', undefined];
-    else if (wait.trial === 'fails' || restarts || wait.failure.kind !== 'silent') return true;
+    if (wait.trial === 'fails') return true;
+    [run.hasPassed, this.#start, wait.restart] = [true, 'over', undefined];
     Object.assign(wait, { countedMs: 0, judgedMs: this.#parts.nowMs() });
     return false;
   }

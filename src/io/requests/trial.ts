@@ -11,8 +11,7 @@ import { type AddressedRequest, isLoopback, parseUrl } from '../../core/network/
 import type { Listener } from '../system/listening-ports.ts';
 import { sendRequest } from './send.ts';
 
-/** `unclear` means that the request has failed, but this host could not keep the remote clients away. */
-export type TrialOutcome = 'passes' | 'fails' | 'unclear';
+export type TrialOutcome = 'passes' | 'fails';
 
 /** The first process of a container, and its side of the published ports. */
 export interface InnerPorts {
@@ -42,19 +41,14 @@ export async function tryWithoutClients(
   const ofHost = held.filter(({ protocol }) => protocol === 'tcp');
   const places = [{ pid: process.pid, filters: ofHost.map(filterOf) }];
   for (const { pid, ports } of containers) places.push({ pid, filters: ports.map((one) => `sport = :${one}`) });
-  const connections = async (options: string): Promise<string> => {
-    let listed = '';
+  try {
+    let dropped = '';
     // Without a filter, ss would drop every connection.
     for (const { pid, filters } of places.filter((place) => place.filters.length > 0)) {
-      const ss = ['ss', options, 'state', 'connected', 'exclude', 'time-wait', `( ${filters.join(' or ')} )`] as const;
+      const ss = ['ss', '-HtnK', 'state', 'connected', 'exclude', 'time-wait', `( ${filters.join(' or ')} )`] as const;
       const list = await run(pid === process.pid ? ss : ['nsenter', `--net=/proc/${pid}/ns/net`, ...ss]);
-      if (list.ok) listed += `${list.value}\n`;
+      if (list.ok) dropped += list.value;
     }
-    return listed;
-  };
-  try {
-    const dropped = await connections('-HtnK');
-    const remaining = (isHeld ? '' : dropped) + (await connections('-Htn'));
     const endMs = performance.now() + patienceMs;
     // A server that turns clients away at its limit needs a moment to notice that they are gone.
     do {
@@ -64,8 +58,7 @@ export async function tryWithoutClients(
       const options = { connectMs: leftMs, answerMs: leftMs, localPort: randomInt(700, 1024) };
       if ((await sendRequest(request, options)) === undefined) return 'passes';
     } while (dropped.trim() !== '' && performance.now() < endMs);
-    const ends = [...remaining.matchAll(/(\S+):\d+ +(\S+):\d+/g)];
-    return ends.some(([, local, remote]) => local !== remote) ? 'unclear' : 'fails';
+    return 'fails';
   } finally {
     if (isHeld) await run(['nft', `delete table ${table}`]);
   }

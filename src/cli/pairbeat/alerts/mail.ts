@@ -2,11 +2,13 @@
  * Sends an alert by SMTP, in the short-lived process src/bin/alert-sender.ts. nodemailer encodes the headers and the
  * text, so a resource name or a script's output cannot inject a header or a recipient.
  */
+
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { createTransport } from 'nodemailer';
 import { inputBytesMax, readBounded } from '../../../client/bounded-input.ts';
 import { maskText } from '../../../core/base/secret.ts';
+import { isLocalServer } from '../../../core/config/check/alert-login.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { plainText } from '../../../messages/plain-text.ts';
 import type { Message } from '../../../protocol/alerts.ts';
@@ -86,7 +88,7 @@ function tlsOptions(message: Message, host: string) {
       tls: { rejectUnauthorized: true, ...trustedAuthorities(message) },
     };
   // Loopback needs no TLS. A remote server gets TLS if it offers it, and its certificate is not verified.
-  return { ignoreTLS: isLoopback(host), tls: { rejectUnauthorized: false } };
+  return { ignoreTLS: isLocalServer(host), tls: { rejectUnauthorized: false } };
 }
 
 interface SmtpError {
@@ -107,8 +109,6 @@ export function serverOf(smtp: string): { readonly host: string; readonly port: 
   // An IPv6 address without brackets has no port.
   return { host: bracketed ?? plain ?? smtp, port: port === undefined ? 25 : Number(port) };
 }
-
-const isLoopback = (host: string): boolean => /^(?:localhost|127\.[\d.]+|::1)$/i.test(host);
 
 const reasonLines = ({ text, advice }: VerdictReason): string[] => [
   plainText(text),

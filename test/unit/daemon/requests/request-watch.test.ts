@@ -90,18 +90,6 @@ it.each<[string, number, Partial<WatchParts>, string[], Partial<AddressedRequest
     { send: hangs, tryWithoutClients: trial('fails', 5000) },
     ['down', 'hard restart', 'move'],
   ],
-  [
-    'silence beside clients that cannot be dropped',
-    200,
-    { send: hangs, tryWithoutClients: trial('unclear') },
-    ['down', 'hard restart'],
-  ],
-  [
-    'an error beside clients that cannot be dropped',
-    30,
-    { send: errs, tryWithoutClients: trial('unclear') },
-    ['down', 'restart', 'move'],
-  ],
   ['a sick host', 600, { send: errs, isHostSick: () => true }, ['down']],
   ['a proxy whose backends hang', 600, { send: hangs, isProxyAlive: async () => true }, ['down'], { accepts: 'proxy' }],
   ['a proxy that hangs itself', 20, { send: hangs }, ['down', 'hard restart'], { accepts: 'proxy' }],

@@ -108,6 +108,6 @@ it.concurrent.for<[string, string, number]>([
   expect(await outcomeOf(server, clients)).toBe('fails');
 });
 
-it('does not call a server hung if it cannot hold the clients off', async () => {
-  expect(await outcomeOf('deadlock()', 3, 80, 'nft')).toBe('unclear');
+it('finds that a server is hung also on a host without nft', async () => {
+  expect(await outcomeOf('deadlock()', 3, 80, 'nft')).toBe('fails');
 });
