@@ -6,14 +6,14 @@ import { closeSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { openPath, otherWriter, type Writable } from '../io/files/path-writers.ts';
 import { examinedFiles, judgeProgram } from '../io/process/program-trust.ts';
-import type { User } from '../io/system/users.ts';
+import { linesOf, type User } from '../io/system/users.ts';
 import { type ProgramEnd, programEnvironment, runAs } from './program.ts';
 import type { Surroundings } from './sandbox/order.ts';
 import { runInSandbox, type SandboxEnd, type SandboxHost } from './sandbox/sandbox.ts';
 import type { UnitProperties } from './unit-properties.ts';
 import { root } from './units/account.ts';
 import { environmentPathsOf, scriptTextOf } from './units/commands.ts';
-import { expandWildcards, textOf, unitFilesOf } from './units/unit-files.ts';
+import { expandWildcards, unitFilesOf } from './units/unit-files.ts';
 
 export interface Inputs {
   readonly command?: readonly string[];
@@ -46,10 +46,6 @@ const searchPaths = /^(|LD_LIBRARY_|GCONV_|CLASS|PYTHON|NODE_)PATH$|^(PERL5|RUBY
 const codeVariables =
   /^(LD_|GIT_|XDG_CONFIG|COMPOSE_.*FILE)|^(|PYTHON|JAVA_)HOME$|CONF|^(BASH_)?ENV$|_(OPTIONS|ENVVARS|HTTPD)$/;
 const calledPath = /(?:^|[;&|])[ \t]*(?:(?:exec|source|\.|then|else|do|\w*sh) +)*"?(\/[\w./@+-]+\w)(?=[\s";]|$)/gm;
-const rowsOf = (file: string): string[][] =>
-  textOf(file)
-    .split('\n')
-    .map((line) => line.split(':'));
 
 function pathsOfVariable([name, value]: [string, string]): string[] {
   const paths = value.match(/[^\s:,=]+/g) ?? [];
@@ -63,7 +59,7 @@ export function untrustedInput(inputs: Inputs): Refusal | undefined {
   const { command: [file, ...args] = [], user = root, cwd = '/', env = {}, unit = new Map(), paths = [] } = inputs;
   const { trustsDocker, acceptedWriters = [], isAccepted } = inputs;
   if (acceptedWriters.includes('ALL')) return undefined;
-  const [users, groups] = [rowsOf('/etc/passwd'), rowsOf('/etc/group')];
+  const [users, groups] = [linesOf('/etc/passwd'), linesOf('/etc/group')];
   const nameOf = (rows: string[][], id: number): string => rows.find((row) => row[2] === `${id}`)?.[0] ?? `${id}`;
   const membersOf = (group: string): string[] => groups.find(([name]) => name === group)?.[3]?.match(/[^,]+/g) ?? [];
   const withOwnGroup = (name: string): string[] => (membersOf(name).length > 0 ? [name] : [name, `%${name}`]);

@@ -88,7 +88,7 @@ async function id(option: string, name: string): Promise<number[] | undefined> {
 /** 0xffffffff is excluded because it is -1 to the kernel, which means "leave this ID unchanged". */
 const isId = (value: number): boolean => Number.isInteger(value) && value >= 0 && value < 0xffffffff;
 
-function linesOf(file: string): string[][] {
+export function linesOf(file: string): string[][] {
   try {
     return readFileSync(file, 'utf8')
       .split('\n')

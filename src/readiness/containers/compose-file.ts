@@ -1,6 +1,7 @@
 /** Runs Compose as root for the file that `pairbeat add service` or `init` was given. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { findLocalUser } from '../../io/system/users.ts';
 import { throughLinks } from '../links.ts';
 import { type ProgramEnd, runProgram } from '../program.ts';
 import { untrustedInput } from '../trusted-run.ts';
@@ -80,8 +81,8 @@ export const composeOf =
     refuse(untrustedPath(paths));
     const isDefault = defaultNames.find((one) => existsSync(join(cwd, one))) === basename(file);
     const options = isDefault ? [] : ['--file', file];
-    // With `--project-name`, a stop would not read the file, and so run no hooks.
-    const env = { PWD: cwd, HOME: rootHome(), COMPOSE_PROJECT_NAME: name };
+    // A file may use `~`. With `--project-name`, a stop would not read the file, and so run no hooks.
+    const env = { PWD: cwd, HOME: findLocalUser('root')?.home, COMPOSE_PROJECT_NAME: name };
     const run = ([program, ...first]: readonly string[], last: readonly string[]): Promise<ProgramEnd> =>
       runProgram(program!, [...first, 'compose', ...options, ...last], { cwd, env, timeout });
     const text = paths.map(textOf).join('\n');
@@ -105,6 +106,3 @@ export const composeOf =
       refuse(untrustedSource(await readProject((words) => run(['docker'], words))));
     return run(['docker'], args);
   };
-
-/** A file may use `~`, and the registries' logins are there too. */
-const rootHome = (): string | undefined => /^root(?::[^:]*){4}:([^:]*)/m.exec(textOf('/etc/passwd'))?.[1];
