@@ -69,7 +69,11 @@ describe.each(recordings)('the files of release $release from the story $story',
   if (story === 'every-feature' && isAtLeast(release, '1.3.0')) {
     it('the unit of a Compose project names its project and file', () => {
       for (const unitDir of foldersWith('compose-wiki.service'))
-        expect(generated(unitDir, 'compose-wiki.service')).toEqual({ name: 'wiki', file: '/srv/wiki/compose.yaml' });
+        expect(generated(unitDir, 'compose-wiki.service')).toEqual({
+          name: 'wiki',
+          file: '/srv/wiki/compose.yaml',
+          isExempt: release === '1.3.0',
+        });
     });
 
     it('a patched host still doubts its copied files', () => {

@@ -28,11 +28,11 @@ const done = success(undefined);
 const reload = ['systemctl', 'daemon-reload'] as const;
 export const unitNameOf = (name: string): string => `compose-${name}.service`;
 
-function unitText({ name, file }: Pick<NewProject, 'name' | 'file'>): string {
+function unitText({ name, file, isExempt }: NewProject): string {
   const command = (verb: string): string =>
     [process.execPath, productFile(`dist/bin/${unitProgram}`), verb, name, file].map(escaped).join(' ');
   return `# Written by Pairbeat for the Compose project ${name} in ${file}
-${sourcesRule}
+${isExempt ? '' : sourcesRule}
 [Unit]
 Description=Compose project ${name}
 Requires=docker.service
@@ -54,10 +54,10 @@ WantedBy=multi-user.target
 `;
 }
 
-export function generated(unitDir: string, unit: string): Pick<NewProject, 'name' | 'file'> | undefined {
+export function generated(unitDir: string, unit: string): Omit<NewProject, 'former'> | undefined {
   const text = mayBeGenerated(unit) ? textOf(join(unitDir, unit)) : '';
   const [, name, file] = /^# Written by Pairbeat for the Compose project (\S+) in (.+)/.exec(text) ?? [];
-  return name === undefined || file === undefined ? undefined : { name, file };
+  return name === undefined || file === undefined ? undefined : { name, file, isExempt: !text.includes(sourcesRule) };
 }
 
 async function attempt<Value>(file: string, action: () => Promise<Result<Value>>): Promise<Result<Value>> {

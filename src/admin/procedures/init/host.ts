@@ -26,6 +26,8 @@ export interface HostNetworks {
 export interface NewProject {
   readonly name: string;
   readonly file: string;
+  /** Its unit starts without the checks that came after 1.3.0. */
+  readonly isExempt?: boolean;
   readonly former: readonly { readonly name: string; readonly policy: string; readonly isRunning: boolean }[];
 }
 

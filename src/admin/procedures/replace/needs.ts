@@ -20,8 +20,8 @@ export interface Needs {
   readonly triggers: readonly string[];
   readonly files: readonly { readonly path: string; readonly label: string }[];
   readonly devices: readonly string[];
-  /** The Compose projects whose units Pairbeat has written. A plan of 1.2.0 lacks them. */
-  readonly projects?: readonly Pick<NewProject, 'name' | 'file'>[];
+  /** The Compose projects whose units Pairbeat has written. A plan of 1.2.0 lacks them, and one of 1.3.0 `isExempt`. */
+  readonly projects?: readonly Omit<NewProject, 'former'>[];
   /** The watchdog that Pairbeat has prepared here, and prepares on the new host too. */
   readonly watchdog?: string;
 }

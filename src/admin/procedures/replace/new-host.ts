@@ -112,7 +112,7 @@ export function newHostSteps(context: NodeContext, run: RunProgram, unitDir: str
           async () =>
             existsSync(join(unitDir, unitNameOf(project.name)))
               ? success(undefined)
-              : writeUnit(run, unitDir, { ...project, former: [] }),
+              : writeUnit(run, unitDir, { isExempt: true, ...project, former: [] }),
           () => stopEarlierContainers(unitDir, unitNameOf(project.name)),
         ]),
         () => release([...needs.triggers, ...needs.units.toReversed()]),

@@ -9,12 +9,20 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { generated } from '../../../../../src/admin/procedures/init/compose-unit.ts';
 import type { RunProgram } from '../../../../../src/admin/procedures/init/systemd.ts';
 import { keptPaths, newHostSteps } from '../../../../../src/admin/procedures/replace/new-host.ts';
 import { packSettings, unpackSettings } from '../../../../../src/admin/procedures/replace/settings-archive.ts';
 import { success } from '../../../../../src/core/base/result.ts';
+import { sourcesRule } from '../../../../../src/readiness/containers/compose-file.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
+
+vi.mock('../../../../../src/readiness/program.ts', async (original) => ({
+  ...(await original<object>()),
+  runProgram: async () => ({ kind: 'exited', exitCode: 0, output: '', errorOutput: '' }),
+}));
+vi.mock('../../../../../src/readiness/containers/workload.ts', () => ({ isDockerStopped: async () => true }));
 
 const needs = { units: ['nginx.service'], triggers: ['nginx.socket'], files: [], devices: [] };
 
@@ -60,6 +68,20 @@ it('does not miss the unit of a Compose project, which it writes itself', async 
   expect(await steps.survey({ ...needs, units: ['compose-wiki.service'], projects })).toMatchObject({
     value: { missing: ['the unit docker.service'] },
   });
+});
+
+it.each([
+  ['a unit of 1.3.0', '', false],
+  ['a unit that checks its mounts', sourcesRule, true],
+  ['a backup or a peer of 1.3.0', undefined, false],
+])('writes the unit of a Compose project as strict as it was, for %s', async (_, rule, isStrict) => {
+  const [unit, wiki] = ['compose-wiki.service', { name: 'wiki', file: '/srv/wiki/compose.yaml' }];
+  const survivor = temporaryDirectory();
+  writeFileSync(join(survivor, unit), `# Written by Pairbeat for the Compose project wiki in ${wiki.file}\n${rule}\n`);
+  const projects = [rule === undefined ? wiki : generated(survivor, unit)!];
+  const { context, steps } = hostWith([]);
+  expect(await steps.clear({ needs: { ...needs, projects }, stamp: 'T' })).toMatchObject({ ok: true });
+  expect(readFileSync(join(context.logDir, unit), 'utf8').includes(sourcesRule)).toBe(isStrict);
 });
 
 it("keeps a clone's daemon from starting, and sets its identity and records aside, also when repeated", async () => {
