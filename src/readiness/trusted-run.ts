@@ -27,6 +27,8 @@ export interface Inputs {
   readonly paths?: readonly string[];
   /** The group docker and its members do not count, because they can become root through the engine. */
   readonly trustsDocker?: boolean;
+  /** An access control list does not count on a path whose group is trusted for that reason. */
+  readonly trustsDockerLists?: boolean;
   /** The names of `--trust-writer`. */
   readonly acceptedWriters?: readonly string[];
   readonly isAccepted?: (path: string) => boolean;
@@ -68,7 +70,7 @@ export function untrustedInput(inputs: Inputs): Refusal | undefined {
     otherWriter({ uid, gid, mode: 0 }) !== undefined && nameOf(users, uid),
     (mode & 0o002) !== 0 && 'ALL',
     otherWriter({ uid: 0, gid, mode }) !== undefined && `%${nameOf(groups, gid)}`,
-    hasAccessList && 'ALL',
+    hasAccessList && !(inputs.trustsDockerLists && likeRoot.includes(`%${nameOf(groups, gid)}`)) && 'ALL',
   ];
   const unitFiles = unitFilesOf(unit);
   const script = inputs.unit && file ? scriptTextOf({ program: file, args }) : '';

@@ -30,7 +30,11 @@ export interface Claim {
   readonly program: string;
   /** It selects at least the claimed containers. */
   readonly filter: string;
+  /** The folder of the first Compose file. */
+  readonly folder?: string;
   owns(container: Identity, all: readonly Identity[]): boolean;
+  /** Whether the words or the Compose folders that root has written lead to the container. */
+  isTied?(container: Identity, words: readonly string[], folders: readonly string[]): boolean;
 }
 
 export const ownedBy =
@@ -70,6 +74,8 @@ type Variables = Readonly<Record<string, string>>;
 
 const valuesOf = (words: readonly string[], option: RegExp): string[] =>
   words.flatMap((word) => word.split(/(?<=^-[\w-]+)=/)).filter((_, at, all) => option.test(all[at - 1] ?? ''));
+/** Podman adds the registry to the name of an image. */
+const withoutTag = (image: string): string => image.replace(/^docker\.io\/(library\/)?|[:@][^/]*$/g, '');
 const engineProgram = /^(docker|podman)(-compose)?$/;
 /** These words select another engine, or something else than containers. */
 const otherTarget = /^(-H|--(host|context|root|url|remote|connection)|exec|pod|kube|machine)(=|$)/;
@@ -94,14 +100,17 @@ function composeClaim(program: string, options: string[], chosen: string[], cwd:
   // Another user could name a foreign project and its services, or link to its file, and so have it stopped.
   const isTrusted = untrustedPath([...settings, ...files]) === undefined;
   const isCertain = !name.includes('$') && (fixed !== undefined || text.trim() !== '');
-  const isInProject = ({ labels, service }: Identity): boolean => {
+  const sourcesOf = ({ labels }: Identity): string[] => {
     const [first = ''] = (labels[`${label}.project.config_files`] ?? '').split(',');
     const origin = afterLinks(resolve('/', labels[`${label}.project.working_dir`] ?? '', first), []);
-    const isLinked = (file: string): boolean =>
-      afterLinks(file, []) === origin && !(untrustedPath([file]) && !untrustedPath([origin]));
-    const isFromFiles = files.some(isLinked);
-    if (labels[`${label}.project`] !== name) return isFromFiles && !isCertain;
-    return isFromFiles || (isTrusted && new RegExp(`^ +["']?${literalPattern(service)}["']?:`, 'm').test(text));
+    return files.filter(
+      (file) => afterLinks(file, []) === origin && !(untrustedPath([file]) && !untrustedPath([origin])),
+    );
+  };
+  const isInProject = (one: Identity): boolean => {
+    const isFromFiles = sourcesOf(one).length > 0;
+    if (one.labels[`${label}.project`] !== name) return isFromFiles && !isCertain;
+    return isFromFiles || (isTrusted && new RegExp(`^ +["']?${literalPattern(one.service)}["']?:`, 'm').test(text));
   };
   const startedAmong = (all: readonly Identity[]): Set<string> => {
     const started = new Set(chosen);
@@ -111,7 +120,9 @@ function composeClaim(program: string, options: string[], chosen: string[], cwd:
     return started;
   };
   const owns: Claim['owns'] = (one, all) => isInProject(one) && (!chosen[0] || startedAmong(all).has(one.service));
-  return { program, filter: `label=${label}.project`, owns };
+  const isTied: Claim['isTied'] = (one, _, folders) =>
+    sourcesOf(one).some((file) => folders.some((top) => file.startsWith(`${top}/`)));
+  return { program, filter: `label=${label}.project`, folder: dirname(files[0]!), owns, isTied };
 }
 
 function claimsOfWords([file = '', ...args]: string[], cwd: string, env: Variables, isJob: boolean): Claim[] {
@@ -126,11 +137,14 @@ function claimsOfWords([file = '', ...args]: string[], cwd: string, env: Variabl
   const byName = (name: string): Claim => ({ program, filter: `name=${name}`, owns: (one) => one.name === name });
   if (args[at] === 'start') return operands.map(byName);
   const { name, services: [{ image = '', policy = 'no' } = {}] = [] } = projectOfRun(rest) ?? {};
-  if (name) return [byName(name)];
+  const isTied: Claim['isTied'] = (one, words) =>
+    valuesOf(words, /^--name$/).includes(one.name) ||
+    [[image], words].every((some) => some.map(withoutTag).includes(withoutTag(one.image)));
+  if (name) return [{ ...byName(name), isTied }];
   // The engine gives a container without --name one such as `happy_turing`.
   const owns: Claim['owns'] = (one) =>
     /^[a-z]+_[a-z]+\d?$/.test(one.name) && one.image === image && one.policy !== 'no';
-  return policy === 'no' ? [] : [{ program, filter: 'name=_', owns }];
+  return policy === 'no' ? [] : [{ program, filter: 'name=_', owns, isTied }];
 }
 
 /** Returns the simple commands of a shell script that no other user can change, or else the command itself. */
@@ -140,17 +154,28 @@ function linesOf(command: Command): string[][] {
   const isInline = /sh$/.test(program) && /^-\w*c$/.test(args[0] ?? '');
   const text = isInline ? (args[1] ?? '') : scriptTextOf(command);
   if (!/docker|podman/.test(text) || engineProgram.test(basename(program))) return [[program, ...args]];
-  if (!isInline && untrustedPath([script]) !== undefined) return [];
+  if (!isInline && untrustedPath([script], true) !== undefined) return [];
   const plain = text.replaceAll('\\\n', ' ').replace(/\$\(dirname "?\$0"?\)/g, () => dirname(script));
   return plain.split(/\n|;|&&|\|/).map(splitWords);
 }
 
+/** The variables of another user could name any container, so they only choose among those that root's settings lead to. */
 export function claimsOf(shown: UnitProperties): Claim[] {
-  // The variables of another user could name any container.
-  const isTrusted = untrustedPath(environmentPathsOf(shown)) === undefined;
-  const properties = new Map([...shown].filter(([name]) => isTrusted || name !== 'EnvironmentFiles'));
-  // Such a file may also rename the project, and a name with a variable counts as unknown.
-  const env: Variables = { ...(!isTrusted && { COMPOSE_PROJECT_NAME: '$' }), ...environmentOf(properties) };
+  const withFiles = (files: readonly string[]): UnitProperties => new Map([...shown, ['EnvironmentFiles', files]]);
+  const files = shown.get('EnvironmentFiles') ?? [];
+  const trusted = files.filter((file) => untrustedPath(environmentPathsOf(withFiles([file]))) === undefined);
+  if (trusted.length === files.length) return claimsAsRun(shown);
+  const own = claimsAsRun(withFiles(trusted));
+  const words = ['ExecStart', 'ExecStartPre'].flatMap((key) => commandsOf(withFiles(trusted), key).flatMap(linesOf));
+  const folders = own.flatMap(({ folder }) => folder ?? []);
+  return claimsAsRun(shown).map((claim) => ({
+    ...claim,
+    owns: (one, all) => claim.owns(one, all) && (claim.isTied?.(one, words.flat(), folders) || ownedBy(own, all)(one)),
+  }));
+}
+
+function claimsAsRun(properties: UnitProperties): Claim[] {
+  const env = environmentOf(properties);
   const isJob = propertyOf(properties, 'Type') === 'oneshot' && propertyOf(properties, 'RemainAfterExit') !== 'yes';
   const claimsIn = (command: Command): Claim[] => {
     const [first, , name = ''] = command.args;

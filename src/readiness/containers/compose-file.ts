@@ -23,8 +23,8 @@ export const hostEngine =
     runProgram(program, args, { timeout });
 export const docker: Engine = hostEngine('docker');
 
-export const untrustedPath = (paths: readonly string[]): string | undefined =>
-  untrustedInput({ paths, trustsDocker: true })?.path;
+export const untrustedPath = (paths: readonly string[], trustsDockerLists: boolean = false): string | undefined =>
+  untrustedInput({ paths, trustsDocker: true, trustsDockerLists })?.path;
 
 /** A container may own the source of its mount, but no other user may be able to replace it by a link. */
 export const untrustedSource = ({ mounts = [] }: Project): string | undefined =>
@@ -78,7 +78,8 @@ export const composeOf =
     if (!existsSync(file)) throw new EngineError(`${file} does not exist`);
     const cwd = dirname(file);
     const paths = [file, ...companions.map((one) => join(cwd, one))];
-    refuse(untrustedPath(paths));
+    const isEarlier = isExempt(name);
+    refuse(untrustedPath(paths, isEarlier));
     const isDefault = defaultNames.find((one) => existsSync(join(cwd, one))) === basename(file);
     const options = isDefault ? [] : ['--file', file];
     // A file may use `~`. With `--project-name`, a stop would not read the file, and so run no hooks.
@@ -90,7 +91,7 @@ export const composeOf =
     if (isTraced || text.includes('build')) {
       const configure = async (prefix: readonly string[]): Promise<ProgramEnd> => {
         const end = await run([...prefix, 'docker'], ['config', '--format', 'json']);
-        if (isTraced) refuse(untrustedPath(tracedPaths(end, cwd)));
+        if (isTraced) refuse(untrustedPath(tracedPaths(end, cwd), isEarlier));
         return end;
       };
       const first = await configure(isTraced ? [...strace, ...asReader] : []);
@@ -99,10 +100,10 @@ export const composeOf =
       // The trace is no message for a user, so the command itself reports a broken project.
       if (end.kind !== 'exited') return end;
       const builds = buildPaths(end.output);
-      refuse(untrustedPath(args[0] === 'build' && !isExempt(name) ? [...builds, ...builds.flatMap(filesIn)] : builds));
+      refuse(untrustedPath(builds.concat(args[0] === 'build' && !isEarlier ? builds.flatMap(filesIn) : []), isEarlier));
     }
     // A project without a name is about to be added.
-    if ((args[0] === 'up' || name === undefined) && !isExempt(name))
+    if ((args[0] === 'up' || name === undefined) && !isEarlier)
       refuse(untrustedSource(await readProject((words) => run(['docker'], words))));
     return run(['docker'], args);
   };

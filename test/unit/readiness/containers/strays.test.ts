@@ -21,6 +21,7 @@ function hostWith(lines: readonly string[], dockerState = 'active') {
     mail: inProject('wiki', 'mail', 'wiki/compose.yaml'),
     exporter: inProject('wiki', 'exporter', 'wiki/monitoring.yaml'),
     staging: inProject('staging', 'web', 'wiki/compose.yaml'),
+    prod: inProject('prod', 'web', 'wiki/deploy/prod.yaml'),
     named: inProject('blog', 'web', 'site/compose.yaml'),
     shop: {},
     shop2: {},
@@ -29,7 +30,7 @@ function hostWith(lines: readonly string[], dockerState = 'active') {
     Id: name,
     Name: `/${name}`,
     State: { Status: 'running' },
-    Config: { Image: 'shop:1', Labels },
+    Config: { Image: name === 'shop2' ? 'other:1' : 'shop:1', Labels },
     HostConfig: { RestartPolicy: { Name: 'always' } },
   }));
   put(join(root, 'wiki/compose.yaml'), 'services:\n  web: {}\n  db: {}\n  mail: {}\n');
@@ -174,6 +175,41 @@ describe('a user who can change the settings of a unit', () => {
     rmSync(join(root, 'wiki/compose.yaml'));
     symlinkSync(join(root, 'site/compose.yaml'), join(root, 'wiki/compose.yaml'));
     expect(await stopStrays(host)).not.toContain('named');
+  });
+
+  const [run, up] = ['run -d --restart always', 'compose up'];
+  it.each([
+    [up, 'TAG=1', wiki],
+    [up, 'COMPOSE_PROJECT_NAME=staging', ['staging']],
+    ['compose -p $NAME up', 'NAME=staging', ['staging']],
+    [up, 'COMPOSE_PROJECT_NAME=prod\nCOMPOSE_FILE=deploy/prod.yaml', ['prod']],
+    ['compose up $SERVICES', 'SERVICES=mail', ['mail']],
+    [up, 'DOCKER_HOST=tcp://builder', []],
+    [up, 'COMPOSE_PROJECT_NAME=blog', []],
+    [up, 'COMPOSE_FILE=../site/compose.yaml', []],
+    [up, 'COMPOSE_PROJECT_NAME=blog\nCOMPOSE_FILE=compose.yaml:../site/compose.yaml', []],
+    [`${run} --name \${NAME} shop:1`, 'NAME=shop', ['shop']],
+    [`${run} --name $NAME shop:\${TAG}`, 'NAME=shop\nTAG=2', ['shop']],
+    [`${run} -p $PORT --name shop $IMAGE`, 'PORT=80\nIMAGE=shop:1', ['shop']],
+    [`${run} shop:\${TAG}`, 'TAG=1', ['happy_turing']],
+    [`${run} --name $NAME shop:1`, 'NAME=shop2', []],
+    [`${run} --name $NAME $IMAGE`, 'NAME=shop2\nIMAGE=other:1', []],
+    [`${run} --link other $OPTIONS shop:1`, 'OPTIONS=--name shop2', []],
+    ['$WORDS', 'WORDS=/dist/bin/compose-unit.js watch blog', []],
+  ])('with "docker %s" and the variables %j has exactly %j stopped', async (words, variables, names) => {
+    const files = 'EnvironmentFiles=~/env (ignore_errors=no)';
+    const { host, root, held } = hostWith([inWiki, files, start(`/usr/bin/docker ${words}`)]);
+    put(join(root, 'env'), variables, 0o666);
+    expect((await stopStrays(host)).sort()).toEqual(names);
+    expect((await held()).sort()).toEqual(names);
+  });
+
+  it("does not keep root's own file from naming a container", async () => {
+    const files = ['own', 'open'].map((name) => `EnvironmentFiles=~/${name} (ignore_errors=no)`);
+    const { host, root } = hostWith([...files, start('/usr/bin/docker start $NAME')]);
+    put(join(root, 'own'), 'NAME=shop');
+    put(join(root, 'open'), 'TAG=1', 0o666);
+    expect(await stopStrays(host)).toEqual(['shop']);
   });
 
   it('cannot name a container in a variable', async () => {
