@@ -24,7 +24,7 @@ export const volumeMessages = {
   'volume-esp-blocked': {
     what: '{node} receives no encrypted packet from {peer}, so the volume stays unencrypted.',
     advice:
-      'End any maintenance mode, admit the IP protocol ESP (50) in every firewall between the hosts, and repeat the command.',
+      'Admit the IP protocol ESP (50) in every firewall between the hosts, end any maintenance mode, and repeat the command.',
   },
   'volume-link-failed': { what: "The volume's link could not be set up, so the copies may not connect ({reason})." },
   'volume-not-active': {
@@ -80,7 +80,7 @@ export const volumeMessages = {
   'volume-no-connection': {
     what: 'DRBD has no working connection between {own} and {peer} on TCP port {port}[ ({seen})].',
     advice:
-      '[Both hosts still wait for an answer, so check the route, and open port {blocked} in every firewall between them. ]"journalctl -k" on each host shows the messages of DRBD.',
+      '[Both hosts still wait for an answer, so check the route, and open port {blocked} in every firewall between them. An encrypted link needs the IP protocol ESP (50) instead. If the network drops that, use --no-encrypt. ]"journalctl -k" on each host shows the messages of DRBD.',
   },
   'volume-ban-lifted': {
     what: 'The constraint that kept {user} off {node} during "pairbeat add volume" no longer exists.',

@@ -36,7 +36,9 @@ async function encrypt(context: TaskContext, volume: ConfiguredVolume): Promise<
   const undos: (() => Promise<unknown>)[] = [];
   const openFirewalls = () =>
     onBoth(pair, volumeSteps, async (steps, node) => {
-      const link = { device: '', port: 0, protocol: 'esp', from: volume.hosts[peerOf(pair, node)]! } as const;
+      const device = await pair.on(node, linkSteps).device(volume);
+      if (!device.ok) return device;
+      const link = { device: device.value, port: 0, protocol: 'esp', from: volume.hosts[peerOf(pair, node)]! } as const;
       const blocks = await steps.findBlocks({ link });
       if (!blocks.ok) return blocks;
       undos.push(() => steps.changeFirewall({ commands: blocks.value.flatMap(({ undo }) => undo) }));
@@ -63,5 +65,7 @@ export async function encryptVolumes(context: TaskContext): Promise<Result<unkno
   const plain = volumesIn(cib.value).filter(({ id }) =>
     findings.some(({ code, resource }) => code === findingCodes.plainVolume && resource === id),
   );
-  return inOrder(...plain.map((volume) => () => encrypt(context, volume)));
+  const results: Result<unknown>[] = [];
+  for (const volume of plain) results.push(await encrypt(context, volume));
+  return results.find(({ ok }) => !ok) ?? cib;
 }

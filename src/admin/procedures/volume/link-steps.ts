@@ -8,7 +8,7 @@ import { recordedHost } from '../../../io/agent-host/host-launch.ts';
 import { installedBuild } from '../../../io/files/installed-build.ts';
 import { runCommand } from '../../../io/netlink/command-tools.ts';
 import { encryptLink, hasReceived, releaseLink } from '../../../io/volume/esp.ts';
-import { whyShared } from '../../../io/volume/shared-link.ts';
+import { deviceIn, whyShared } from '../../../io/volume/shared-link.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 
 type Ends = Pick<VolumeSettings, 'hosts' | 'port' | 'secret'>;
@@ -16,8 +16,12 @@ type Ends = Pick<VolumeSettings, 'hosts' | 'port' | 'secret'>;
 /** A test encrypts the discard port, so that it leaves the replication alone. */
 export const testPort: number = 9;
 
+const ip = (...args: string[]): Promise<string | undefined> =>
+  runCommand('ip', args).then((ran) => (ran.ok ? ran.value : undefined));
+
 export const linkSteps: StepTable<{
   readonly whyShared: NodeStep<Pick<Ends, 'hosts'> & { readonly serviceAddresses: readonly string[] }, string>;
+  readonly device: NodeStep<Pick<Ends, 'hosts'>, string>;
   readonly encrypt: NodeStep<Ends, unknown>;
   readonly receives: NodeStep<Ends>;
   readonly release: NodeStep<Ends>;
@@ -25,9 +29,9 @@ export const linkSteps: StepTable<{
   name: 'volumeLink',
   on: ({ node, ...directories }) => ({
     async whyShared({ hosts, serviceAddresses }) {
-      const ip = (...args: string[]) => runCommand('ip', args).then((ran) => (ran.ok ? ran.value : undefined));
       return success((await whyShared(linkOf({ hosts, port: 0, secret: '' }, node), serviceAddresses, ip)) ?? '');
     },
+    device: async ({ hosts }) => success(deviceIn(await ip('-o', 'address', 'show', 'to', hosts[node]!)) ?? ''),
     async encrypt(ends) {
       // An agent of an earlier release would ignore the parameter.
       const { build = installedBuild() } = recordedHost(hostFiles(directories.runDir)) ?? {};
