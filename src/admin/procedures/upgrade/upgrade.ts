@@ -180,7 +180,7 @@ async function plan(parts: TaskParts, status: StatusReport, skipped: readonly st
     kind: 'planned',
     question: 'Finish the upgrade?',
     show() {
-      const effects = features.map((feature) => `With ${featureNames[feature]}, ${featureSteps[feature].effect}`);
+      const effects = features.flatMap((one) => [`With ${featureNames[one]}, ${featureSteps[one].effect}`, ' ']);
       const requests = chosen.value.map(({ unit, url }) => `${unit} is to be monitored with ${url}`);
       parts.showPlan([...effects, ...requests, ...stays, text], titles);
       return outcome('dry-run', 'This was a dry run, so nothing was changed.');

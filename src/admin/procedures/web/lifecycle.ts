@@ -38,8 +38,10 @@ function plannedStep(
       const plan = planIn(notes, title) ?? nothing;
       const steps = [...changeSteps(plan, context), ...checkSteps(plan, context)];
       const performed = await inOrder(...steps.map((step) => () => step.perform(notes)));
+      // The lines of a step are wrapped, which would break the job's YAML.
+      const job = ['"pairbeat add web" prints the job for Prometheus.'];
       if (performed.ok && plan.pages.length > 0)
-        for (const line of summaryOf(plan, 'The web page answers on both hosts:').lines) context.progress(line);
+        for (const line of summaryOf(plan, 'The web page answers on both hosts:', job).lines) context.progress(line);
       return performed;
     },
     undo: (notes) =>

@@ -40,7 +40,7 @@ function prometheusLines(pages: readonly Page[]): string[] {
   ];
 }
 
-export function summaryOf({ pages }: WebPlan, heading: string): Summary {
+export function summaryOf({ pages }: WebPlan, heading: string, job: string[] = prometheusLines(pages)): Summary {
   const certificates = [...new Set(pages.map(({ certificate }) => certificate))].flatMap((pem) => {
     const owners = pages.filter(({ certificate }) => certificate === pem);
     const whose = owners.length === pages.length ? 'The certificate' : `The certificate of ${owners[0]?.node}`;
@@ -69,7 +69,7 @@ export function summaryOf({ pages }: WebPlan, heading: string): Summary {
       ...new Set(pages.flatMap(({ urls }) => urls.map((url) => `  ${url}`))),
       ...certificates,
       ...accounts,
-      ...prometheusLines(pages),
+      ...job,
     ],
     data: {
       pages: pages.map(({ node, urls, certificate, accounts: users }) => ({
