@@ -45,6 +45,9 @@ export function withoutKey(text: string, rotation: KeyRotation): string {
   return joined(withRotationComment(linesOf(text), rotation).filter((line) => numberOf(line) !== rotation.old));
 }
 
+export const withoutRotation = (text: string): string =>
+  joined(linesOf(text).filter((line) => !rotationLine.test(line)));
+
 function withRotationComment(lines: readonly string[], { next, old }: KeyRotation): string[] {
   return [
     `# rotate-key: key ${next} replaces key ${old} ("pairbeat rotate-key" continues this on either node)`,

@@ -239,6 +239,12 @@ describe('the encryption of "pairbeat upgrade"', () => {
       expect(active).toMatchObject({ sendIndex: index, keys: [{ index, method: 'aes256gcm', secret }] });
   });
 
+  it('lets the next "pairbeat rotate-key" begin a rotation', async () => {
+    await upgradeFrom(signed, signed);
+    await rotateOn(nodes[0], '--wait', '0');
+    expect(nodes[0].active.keys).toHaveLength(2);
+  });
+
   it('changes nothing during a rotation to another secret', async () => {
     const rotating = `# rotate-key: key 2 replaces key 1\n${signed}2 sha256 another-key-of-this-pair\n`;
     expect(await upgradeFrom(signed, rotating)).toMatchObject({ problem: { code: 'upgrade-key-rotating' } });
