@@ -35,8 +35,8 @@ export const createSetupRelay = (parts: SetupParts, channel: PeerChannel): Setup
 
 async function perform(parts: SetupParts, request: RelayedRequest): Promise<Result<SetupAnswer>> {
   const names = namesFor(request);
-  const hasBothModes = 'table' in request && ['activity', 'upgrade', 'witness', 'work'].includes(request.table);
-  if (parts.crm === undefined && !hasBothModes) return failure(names.needsCrm);
+  // A command that needs crm mode refuses before it asks for a step.
+  if (parts.crm === undefined && !('table' in request)) return failure(names.needsCrm);
   const { runDir, stateDir, haDir, logDir } = parts.directories;
   const node = parts.engine.node.options.self;
   const resultFile = join(runDir, `step-result-${randomUUID()}`);

@@ -43,6 +43,8 @@ export const changes: readonly Change[] = [
   // 1.0.0 had lost these two features of 0373321f.
   ['1.0.0', /group=db%23promoted$/, /^outcome=503|^\.primary=false|^\.groups=\[\]/],
   ['1.0.0', /crm .*resource param job/, /^outcome=/],
+  // The sentence now also names the encryption of the heartbeats.
+  ['1.3.0', /pairbeat status --json$/, /^\.upgrade\.note=/],
 ];
 
 /** Returns the values of the recorded answer that `present` lacks. Additions pass. */
