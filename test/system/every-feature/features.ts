@@ -116,14 +116,14 @@ export const alert: Feature = {
       response.end();
     });
     await once(server.listen(8080, clientAddress).unref(), 'listening');
-    await frozenTask(site.hosts[0], 'add alert', webhook);
+    await frozenTask(site.hosts[0], 'add alert', webhook, '--plain-http');
     await task(site.hosts[0], 'add', 'alert', ...mails.mail);
     const { stdout } = await site.hosts[0].run(['pairbeat', 'status', '--json']);
     checkAnswer('status', JSON.stringify(JSON.parse(stdout), steadyFields));
   },
   async works({ site, alerts }) {
     const before = alerts.length;
-    await pairbeat(site.hosts[0], 'add', 'alert', webhook, '--test', '--yes');
+    await pairbeat(site.hosts[0], 'add', 'alert', webhook, '--plain-http', '--test', '--yes');
     const tests = alerts.slice(before).filter((one) => one.alert.kind === 'test');
     assert.deepEqual(tests.map((one) => one.reportedBy).toSorted(), ['node1', 'node2']);
   },
