@@ -107,6 +107,11 @@ export const fencingMessages: MessageTable = {
     meaning: 'The takeover is not affected. {node} stays off.',
     advice: 'Power {node} on by hand.',
   },
+  'fence-secret-in-arguments': {
+    what: '{agent} passes its secrets in process arguments, which every local user can read, because {reason}.',
+    advice:
+      'Put a shell command into an executable file, reinstall Pairbeat or free space in /run. Then change the secrets.',
+  },
   'fence-late-result': {
     what: 'An abandoned attempt to fence {peer} has ended: the device {outcome}[ ({detail})].',
     meaning: 'The result is ignored.',

@@ -7,6 +7,7 @@
  */
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Log } from '../../ports/log.ts';
 import { type ProcessResult, runAgentProcess } from '../process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../process/oom-score.ts';
 import { callWithWrappers } from './secret-arguments.ts';
@@ -43,6 +44,7 @@ export interface FenceEnvironment {
    */
   readonly marker: string;
   readonly nowMs: () => number;
+  readonly log?: Log['write'];
 }
 
 export const fenceMarker = 'PAIRBEAT_FENCING';
@@ -60,7 +62,7 @@ export function createFenceRun(fenceEnvironment: FenceEnvironment, timeoutMs: nu
     isEnded: () => ended,
     async call(command) {
       const { file, args, environment, input, clients } = command;
-      if (clients) return callWithWrappers(command, fenceEnvironment.secretsDir || fenceEnvironment.toolsDir, run.call);
+      if (clients) return callWithWrappers(command, fenceEnvironment, run.call);
       // Nothing is started any more. To the caller, the program looks like one that was killed for its timeout.
       if (ended || remainingMs() === 0) return { kind: 'timeout', output: '', errorOutput: '' };
       const running = runAgentProcess({

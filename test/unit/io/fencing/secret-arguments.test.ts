@@ -1,8 +1,13 @@
 /** The agents here build their command lines as the stock ones do. The client records what it receives. */
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { callWithWrappers } from '../../../../src/io/fencing/secret-arguments.ts';
+import { productFile } from '../../../../src/io/system/product-files.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { agentHead, openFenceBench } from './bench.ts';
+
+vi.mock('../../../../src/io/system/product-files.ts', { spy: true });
 
 const client = `#!/bin/sh
 cd "\${0%/*}"
@@ -28,12 +33,49 @@ $(v ${tool}_path) ${words}`;
 it.each([
   ['password', { password: "it's $secret" }],
   ['passwd', { passwd: `"it's $secret"` }],
-  ['password', { password: 'overridden', password_script: `echo "it's "'$secret'`, use_sudo: '1' }],
+  ['password', { password: 'overridden', password_script: `printf %s "it's "'$secret'`, use_sudo: '1' }],
 ])('gives ipmitool its %s in the environment: %o', async (name, values) => {
   const bench = await probe('ipmitool', values, `-U admin -P "$(v ${name})" chassis power status`);
   expect(bench.lines('arguments')).toEqual(['-U admin -E chassis power status']);
   expect(bench.lines('password')).toEqual(["it's $secret"]);
   expect(bench.lines('input').join()).not.toMatch(/secret'|sudo|overridden/);
+  expect(bench.logged).toEqual([]);
+});
+
+const exposed = [{ level: 'warning', message: { code: 'fence-secret-in-arguments' } }];
+
+it.each(['echo secret | cat', 'type secret'])(
+  'leaves the script "%s" to the agent, and logs that once',
+  async (script) => {
+    const bench = await probe('ipmitool', { password_script: script }, '-P "$(v password_script)"');
+    expect(bench.lines('arguments')).toEqual([`-P ${script}`]);
+    await bench.probe();
+    expect(bench.logged).toMatchObject(exposed);
+  },
+);
+
+it.each([
+  [{ password: 'secret' }, exposed],
+  [{}, []],
+])('runs the agent with %o while the wrappers are missing', async (values, logged) => {
+  vi.mocked(productFile).mockReturnValue('/nonexistent');
+  onTestFinished(() => void vi.mocked(productFile).mockReset());
+  expect((await probe('ipmitool', values, '-P "$(v password)"')).logged).toMatchObject(logged);
+});
+
+const snmpCall = { file: 'fence_pdu', args: [], input: 'community=secret\n', clients: { snmpget: undefined } };
+
+it('runs the agent and logs the exposed secret if snmp.conf cannot be written', async () => {
+  const [call, log] = [vi.fn().mockResolvedValue({}), vi.fn()];
+  await callWithWrappers(snmpCall, { toolsDir: join(temporaryDirectory(), 'missing'), log }, call);
+  expect(call.mock.calls).toMatchObject([[{ input: snmpCall.input }]]);
+  expect(log.mock.calls).toMatchObject([['warning', exposed[0]!.message]]);
+});
+
+it('does not repeat a call that has thrown', async () => {
+  const call = vi.fn().mockRejectedValue(new Error('fault'));
+  await expect(callWithWrappers(snmpCall, { toolsDir: temporaryDirectory() }, call)).rejects.toThrow('fault');
+  expect(call.mock.calls).toMatchObject([[{ input: expect.not.stringContaining('secret') }]]);
 });
 
 it("gives ipmitool the BMC's key in the environment", async () => {
