@@ -30,11 +30,9 @@ export interface Claim {
   readonly program: string;
   /** It selects at least the claimed containers. */
   readonly filter: string;
-  /** The folder of the first Compose file. */
-  readonly folder?: string;
   owns(container: Identity, all: readonly Identity[]): boolean;
-  /** Whether the words or the Compose folders that root has written lead to the container. */
-  isTied?(container: Identity, words: readonly string[], folders: readonly string[]): boolean;
+  /** Whether the command can have created the container. `words` are those that root has written. */
+  isTied?(container: Identity, words: readonly string[]): boolean;
 }
 
 export const ownedBy =
@@ -120,9 +118,7 @@ function composeClaim(program: string, options: string[], chosen: string[], cwd:
     return started;
   };
   const owns: Claim['owns'] = (one, all) => isInProject(one) && (!chosen[0] || startedAmong(all).has(one.service));
-  const isTied: Claim['isTied'] = (one, _, folders) =>
-    sourcesOf(one).some((file) => folders.some((top) => file.startsWith(`${top}/`)));
-  return { program, filter: `label=${label}.project`, folder: dirname(files[0]!), owns, isTied };
+  return { program, filter: `label=${label}.project`, owns, isTied: (one) => sourcesOf(one).length > 0 };
 }
 
 function claimsOfWords([file = '', ...args]: string[], cwd: string, env: Variables, isJob: boolean): Claim[] {
@@ -135,11 +131,10 @@ function claimsOfWords([file = '', ...args]: string[], cwd: string, env: Variabl
   const operands = rest.filter((word, index) => /^\w[\w.-]*$/.test(word) && !takesValue.test(rest[index - 1] ?? ''));
   if (isCompose) return [composeClaim(program, options, operands, cwd, env)];
   const byName = (name: string): Claim => ({ program, filter: `name=${name}`, owns: (one) => one.name === name });
-  if (args[at] === 'start') return operands.map(byName);
+  if (args[at] === 'start') return operands.map((name) => ({ ...byName(name), isTied: () => true }));
   const { name, services: [{ image = '', policy = 'no' } = {}] = [] } = projectOfRun(rest) ?? {};
   const isTied: Claim['isTied'] = (one, words) =>
-    valuesOf(words, /^--name$/).includes(one.name) ||
-    [[image], words].every((some) => some.map(withoutTag).includes(withoutTag(one.image)));
+    valuesOf(words, /^--name$/).includes(one.name) || withoutTag(image) === withoutTag(one.image);
   if (name) return [{ ...byName(name), isTied }];
   // The engine gives a container without --name one such as `happy_turing`.
   const owns: Claim['owns'] = (one) =>
@@ -147,19 +142,18 @@ function claimsOfWords([file = '', ...args]: string[], cwd: string, env: Variabl
   return policy === 'no' ? [] : [{ program, filter: 'name=_', owns, isTied }];
 }
 
-/** Returns the simple commands of a shell script that no other user can change, or else the command itself. */
+/** Returns the simple commands of a shell script, or else the command itself. */
 function linesOf(command: Command): string[][] {
   const { program, args } = command;
   const script = scriptOf(command) ?? program;
   const isInline = /sh$/.test(program) && /^-\w*c$/.test(args[0] ?? '');
   const text = isInline ? (args[1] ?? '') : scriptTextOf(command);
   if (!/docker|podman/.test(text) || engineProgram.test(basename(program))) return [[program, ...args]];
-  if (!isInline && untrustedPath([script], true) !== undefined) return [];
   const plain = text.replaceAll('\\\n', ' ').replace(/\$\(dirname "?\$0"?\)/g, () => dirname(script));
   return plain.split(/\n|;|&&|\|/).map(splitWords);
 }
 
-/** The variables of another user could name any container, so they only choose among those that root's settings lead to. */
+/** Whoever chooses what the unit starts, it must not run twice. Another user's variables claim no other container. */
 export function claimsOf(shown: UnitProperties): Claim[] {
   const withFiles = (files: readonly string[]): UnitProperties => new Map([...shown, ['EnvironmentFiles', files]]);
   const files = shown.get('EnvironmentFiles') ?? [];
@@ -167,10 +161,9 @@ export function claimsOf(shown: UnitProperties): Claim[] {
   if (trusted.length === files.length) return claimsAsRun(shown);
   const own = claimsAsRun(withFiles(trusted));
   const words = ['ExecStart', 'ExecStartPre'].flatMap((key) => commandsOf(withFiles(trusted), key).flatMap(linesOf));
-  const folders = own.flatMap(({ folder }) => folder ?? []);
   return claimsAsRun(shown).map((claim) => ({
     ...claim,
-    owns: (one, all) => claim.owns(one, all) && (claim.isTied?.(one, words.flat(), folders) || ownedBy(own, all)(one)),
+    owns: (one, all) => claim.owns(one, all) && (claim.isTied?.(one, words.flat()) || ownedBy(own, all)(one)),
   }));
 }
 

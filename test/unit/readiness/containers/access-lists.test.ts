@@ -2,13 +2,12 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { claimsOf } from '../../../../src/readiness/containers/claims.ts';
 import { composeOf, sourcesRule } from '../../../../src/readiness/containers/compose-file.ts';
 import { ability } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { canSetAttributes, namedAcl, setAttribute } from '../../admin/procedures/files/attributes.ts';
-import { propertiesOf, put } from '../units/fixture.ts';
+import { put } from '../units/fixture.ts';
 
 const host = vi.hoisted(() => ({ unit: '', group: '' }));
 
@@ -49,13 +48,4 @@ it.each([
   Object.assign(host, { unit, group });
   const file = put(join(listedFolder(mode), 'compose.yaml'), 'build: .');
   expect(await composeOf(file, 'wiki')(['up']).then(({ kind }) => kind, String)).toMatch(expected);
-});
-
-it.each([
-  ['docker', ['name=shop']],
-  ['staff', []],
-])('a script in a listed folder of %s claims %j', (group, filters) => {
-  host.group = group;
-  const script = put(join(listedFolder(0o775), 'start'), '#!/bin/sh\ndocker start shop\n', 0o755);
-  expect(claimsOf(propertiesOf(`ExecStart=${script}`)).map(({ filter }) => filter)).toEqual(filters);
 });

@@ -106,7 +106,7 @@ describe('on a host where the cluster does not run the unit', () => {
     [['Environment=DOCKER_HOST=unix:///run/user/1000/docker.sock', start('/usr/bin/docker start shop')], []],
     [['Type=oneshot', start("/bin/sh -c 'docker stop shop; backup; docker start shop'")], []],
     [['ExecStartPre=/usr/bin/docker start shop', start('/usr/sbin/nginx')], []],
-    [[start('~/wiki/open')], []],
+    [[start('~/wiki/open')], ['shop']],
   ])('%j has exactly %j stopped, and kept from starting at a boot', async (lines, names) => {
     const { host, held } = hostWith(lines);
     expect([...new Set(await stopStrays(host))].sort()).toEqual(names);
@@ -186,21 +186,24 @@ describe('a user who can change the settings of a unit', () => {
     ['compose up $SERVICES', 'SERVICES=mail', ['mail']],
     [up, 'DOCKER_HOST=tcp://builder', []],
     [up, 'COMPOSE_PROJECT_NAME=blog', []],
-    [up, 'COMPOSE_FILE=../site/compose.yaml', []],
-    [up, 'COMPOSE_PROJECT_NAME=blog\nCOMPOSE_FILE=compose.yaml:../site/compose.yaml', []],
+    [up, 'COMPOSE_FILE=../site/compose.yaml', ['named']],
+    [up, 'COMPOSE_PROJECT_NAME=blog\nCOMPOSE_FILE=compose.yaml:../site/compose.yaml', ['named']],
+    [`compose -f \${FILE} up`, 'FILE=../site/compose.yaml', ['named']],
+    ['start $NAME', 'NAME=shop2', ['shop2']],
+    ['start shop $NAME', 'NAME=shop2', ['shop', 'shop2']],
     [`${run} --name \${NAME} shop:1`, 'NAME=shop', ['shop']],
     [`${run} --name $NAME shop:\${TAG}`, 'NAME=shop\nTAG=2', ['shop']],
     [`${run} -p $PORT --name shop $IMAGE`, 'PORT=80\nIMAGE=shop:1', ['shop']],
     [`${run} shop:\${TAG}`, 'TAG=1', ['happy_turing']],
     [`${run} --name $NAME shop:1`, 'NAME=shop2', []],
-    [`${run} --name $NAME $IMAGE`, 'NAME=shop2\nIMAGE=other:1', []],
+    [`${run} --name $NAME $IMAGE`, 'NAME=shop2\nIMAGE=other:1', ['shop2']],
     [`${run} --link other $OPTIONS shop:1`, 'OPTIONS=--name shop2', []],
     ['$WORDS', 'WORDS=/dist/bin/compose-unit.js watch blog', []],
   ])('with "docker %s" and the variables %j has exactly %j stopped', async (words, variables, names) => {
     const files = 'EnvironmentFiles=~/env (ignore_errors=no)';
     const { host, root, held } = hostWith([inWiki, files, start(`/usr/bin/docker ${words}`)]);
     put(join(root, 'env'), variables, 0o666);
-    expect((await stopStrays(host)).sort()).toEqual(names);
+    expect([...new Set(await stopStrays(host))].sort()).toEqual(names);
     expect((await held()).sort()).toEqual(names);
   });
 
@@ -210,16 +213,5 @@ describe('a user who can change the settings of a unit', () => {
     put(join(root, 'own'), 'NAME=shop');
     put(join(root, 'open'), 'TAG=1', 0o666);
     expect(await stopStrays(host)).toEqual(['shop']);
-  });
-
-  it('cannot name a container in a variable', async () => {
-    const { host, root } = hostWith([
-      'EnvironmentFiles=~/env (ignore_errors=no)',
-      'ExecStart=/usr/bin/docker start $NAME',
-    ]);
-    const file = put(join(root, 'env'), 'NAME=shop2');
-    expect(await stopStrays(host)).toEqual(['shop2']);
-    chmodSync(file, 0o666);
-    expect(await stopStrays(host)).toEqual([]);
   });
 });
