@@ -215,7 +215,7 @@ commit
       const answerers = await startClient(serviceAddress);
       const changes = await addressChangesDuring(node1, async () => {
         for (const output of await site.both((host) => type(host, 'sudo apt upgrade')))
-          assert.match(output, /the resources kept running/);
+          assert.match(output, /the resources kept running here|no resource ran here/);
         for (const host of site.hosts) {
           const pid = (await host.must(['systemctl', 'show', '--value', '-p', 'MainPID', 'heartbeat'])).trim();
           assert.equal(await host.must(['readlink', `/proc/${pid}/exe`]), '/usr/lib/pairbeat/runtime/libexec/node\n');

@@ -225,12 +225,20 @@ async function restart(options: HeartbeatOptions, services: HeartbeatServices): 
     await services.pause(restartPollMs);
     const now = await services.daemon.status(runDir);
     if (!now.ok || now.value.generation === before.value.generation) continue;
-    services.out(`heartbeat: restarted (version ${now.value.product.version}); the resources kept running.\n`);
+    // A daemon answers only after it has adopted its resources.
+    const ran = runningHere(before.value);
+    const lost = ran.filter((key) => !runningHere(now.value).includes(key)).join(', ');
+    const kept = ran.length > 0 ? 'the resources kept running here' : 'no resource ran here';
+    const result = lost ? `not running here any more: ${lost}. Check "pairbeat status"` : kept;
+    services.out(`heartbeat: restarted (version ${now.value.product.version}); ${result}.\n`);
     return lsb.ok;
   }
   services.error('heartbeat: the daemon was restarted, but does not answer yet.\n  -> Check its log.\n');
   return lsb.error;
 }
+
+const runningHere = ({ groups, node }: StatusReport): string[] =>
+  groups.flatMap(({ key, holdings }) => (holdings[node] === 'running' ? key : []));
 
 const restartTimeoutMs = 30_000;
 const restartPollMs = 50;

@@ -308,6 +308,22 @@ describe('heartbeat -R', () => {
     expect(asked).toBe(4);
   });
 
+  it.each([
+    ['running', 'stopped', '; not running here any more: 192.168.1.100. Check "pairbeat status".\n'],
+    ['stopped', 'stopped', '; no resource ran here.\n'],
+  ])('does not claim that a resource kept running that was %s and is %s', async (before, after, text) => {
+    await daemonProcess();
+    let generation = 0;
+    const groups = () => [{ ...healthy.groups[0]!, holdings: { node1: generation === 1 ? before : after } }];
+    const daemon = {
+      ...noRequests,
+      status: async () => success({ ...healthy, generation: ++generation, groups: groups() }),
+      restart: async () => success({ state: 'accepted' as const }),
+    };
+    const out = `heartbeat: restarted (version ${healthy.product.version})${text}`;
+    expect(await heartbeat('-R', { daemon })).toMatchObject({ code: 0, out });
+  });
+
   it('changes nothing if the files are wrong, or the daemon refuses', async () => {
     await daemonProcess();
     expect(await heartbeat('-R', invalid)).toMatchObject({ code: 6 });
