@@ -54,6 +54,8 @@ const expectedAlarms: ReadonlyMap<string, readonly string[]> = new Map([
   ['add witness', ['configuration-differs']],
   [outletTest, ['fencing-failed', 'fencing-called-back', 'fence-device-failing']],
 ]);
+/** Their plans announce that the service stops. */
+const stoppingTasks: readonly unknown[] = ['add postgresql', 'add volume'];
 
 const fileName = 'planned-work';
 const checkMs = 2000;
@@ -157,7 +159,7 @@ export class PlannedWork {
     const work = this.#work;
     if (condition === 'healthy') return work?.isVisible && work.reported !== 'troubled' ? this.task : undefined;
     const hasSettled = work?.note.phase !== 'running' && this.#parts.nowMs() >= this.#dueMs;
-    return condition === 'down' || hasSettled ? undefined : this.task;
+    return (condition === 'down' && !stoppingTasks.includes(this.task)) || hasSettled ? undefined : this.task;
   }
 
   /** Mails the result of finished work now, if that is still due. */

@@ -188,6 +188,27 @@ it('sends the all-clear after a replacement whose result has still named a reaso
   ]);
 });
 
+it.each(['add postgresql', 'add volume'])('"%s" mails no outage of the service that it stops', async (task) => {
+  const pair = await Pair.up();
+  await pair.note({ task });
+  await pair.wait(300, 'outage');
+  await pair.note({ task, phase: 'done' });
+  await pair.wait(200);
+  expect(pair.mails).toEqual([began, finished].map((text) => text.replace('patch', task)));
+});
+
+it.each<[string, (pair: Pair) => unknown]>([
+  ['outlasts the command', (pair) => pair.note({ task: 'add volume', phase: 'done' })],
+  ['follows a failure', (pair) => send({ kind: 'resource', task: 'start', outcome: 'failed' })(pair)],
+])('"add volume" mails an outage that %s', async (_, event) => {
+  const pair = await Pair.up();
+  await pair.note({ task: 'add volume' });
+  await pair.wait(60, 'outage');
+  await event(pair);
+  await pair.wait(60, 'outage');
+  expect(pair.mails).toContainEqual(expect.stringMatching(/PROBLEM.*is down/));
+});
+
 const send = (alert: object) => (pair: Pair) =>
   pair.daemons.get('node2')!.send({ node: 'node2', text: 'fault', ...alert } as Alert);
 const faults: [string, number, RegExp, (pair: Pair) => unknown][] = [
