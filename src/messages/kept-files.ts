@@ -159,6 +159,11 @@ export const keptFileMessages = {
     what: 'The changes in {paths} are not copied, because "{test}" fails on {node}: {error}.',
     advice: 'Correct them on {node}, or discard them with "pairbeat files keep {receiver} {paths}".',
   },
+  'kept-files-test-slow': {
+    what: 'The changes[ in {paths}] are not copied yet, because "{test}" did not finish in time on {node}.',
+    advice:
+      'Check the load of {node} and what the test waits for. Then run "pairbeat files sync" or repeat your command.',
+  },
   'kept-files-rejected': {
     what: 'The changes[ that {sender} has made in {paths}] are not copied, because "{test}" fails with them on {node}: {error}.',
     meaning: '{node} has gone back to its previous files.',

@@ -217,6 +217,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'kept-files-untried': 'unsafe',
   'kept-files-busy': 'try-again',
   'kept-files-changing': 'try-again',
+  'kept-files-test-slow': 'try-again',
   'kept-files-plan-outdated': 'try-again',
   'replace-peer-online': 'unsafe',
   'replace-no-proof': 'unsafe',

@@ -150,13 +150,16 @@ export async function runTests(
     if (server === undefined) continue;
     const result = await testConfiguration(unit, server, host, isAdded);
     if (result.kind === 'postponed') throw new Obstacle('kept-files-busy', {});
-    const error = result.kind === 'failed' ? result.error : result.kind === 'timeout' ? errorOf(result) : undefined;
-    if (error !== undefined) throw new Obstacle(code, { test: server.label, error });
+    if (result.kind === 'timeout') throw new Obstacle('kept-files-test-slow', { test: server.label });
+    if (result.kind === 'failed') throw new Obstacle(code, { test: server.label, error: result.error });
   }
   for (const set of sets) {
     const [program] = set.check;
     if (program === undefined) continue;
-    const error = obstacleToProgram(set.check) ?? errorOf(await runCheck(context, host, set));
+    const reason = obstacleToProgram(set.check);
+    const end: ProgramEnd = reason === undefined ? await runCheck(context, host, set) : { kind: 'failed', reason };
+    if (end.kind === 'timeout') throw new Obstacle('kept-files-test-slow', { test: program });
+    const error = errorOf(end);
     if (error !== undefined) throw new Obstacle(code, { test: program, error, isPrivate: true });
   }
 }

@@ -292,7 +292,7 @@ class Sync {
       isChosen,
     });
     const wasUndone =
-      !installed.ok && /^kept-files-(rejected|not-replaced|writer-gets-root)$/.test(installed.problem.code);
+      !installed.ok && /^kept-files-(rejected|test-slow|not-replaced|writer-gets-root)$/.test(installed.problem.code);
     const isRejected = !installed.ok && installed.problem.code === 'kept-files-rejected';
     const rejected = wasUndone ? { digests: digestsOf(copies), at: uptime() } : undefined;
     this.#note(paths, explained(installed, isRejected ? { sender } : { receiver }), rejected);

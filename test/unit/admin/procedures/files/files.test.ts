@@ -463,6 +463,23 @@ describe('the test of a change', () => {
     expect(spy).toHaveBeenCalledTimes(3);
   });
 
+  it.each([
+    ['node1', []],
+    ['node2', [{ kind: 'done', value: { kind: 'exited', exitCode: 0, output: '', errorOutput: '' } }]],
+  ] as const)('is no verdict on the edit if it times out on %s', async (node, earlier) => {
+    await hosts.add({ check: script('true') });
+    const spy = vi.spyOn(sandbox, 'runInSandbox').mockResolvedValue({ kind: 'timeout' });
+    onTestFinished(() => spy.mockRestore());
+    for (const end of earlier) spy.mockResolvedValueOnce(end);
+    hosts.write('node1', { 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual([`test-slow ${node}`]);
+    expect(hosts.read('node2')).toEqual(first);
+    expect(JSON.stringify(readTroubles(hosts.context(node)))).not.toMatch(/discard|"failed"/);
+    spy.mockRestore();
+    await hosts.runs.run(syncFiles, { paths: [] });
+    expectBoth({ ...first, 'site/key': 'key 2' });
+  });
+
   it('keeps a broken edit on its host, until keep with the path discards it', async () => {
     await hosts.add({ check: script('! grep -q broken site/key') });
     hosts.write('node2', { 'site/key': 'broken' });
