@@ -46,6 +46,7 @@ export const findingCodes = {
   acceptedGaps: 'accepted-gaps',
   openPage: 'open-page',
   plainVolume: 'plain-volume',
+  plainDatabase: 'plain-database',
 } as const;
 
 /** The findings with these codes quote a failure. The text of every other one has its own remedy. */

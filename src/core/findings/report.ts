@@ -15,6 +15,8 @@ export interface Finding {
   readonly level: (typeof findingLevels)[number];
   /** What is wrong, what it means and what to do. Every user may read it. */
   readonly text: string;
+  /** The kind of the finding, if another part tests for it. The attribute does not carry it. */
+  readonly code?: string;
 }
 
 const attributePrefix = 'pairbeat-findings-';

@@ -85,9 +85,10 @@ export function upgradeReport(
   };
   const lacks = (Object.keys(isLacking) as Feature[]).filter((feature) => isLacking[feature]);
   const outdated = nodes.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])).sort();
+  const names = lacks.map((feature) => featureNames[feature]).join(', ');
   const actions = [
     ...(outdated.length > 0 ? [`renew the agent host on ${outdated.join(' and ')}`] : []),
-    ...(lacks.length > 0 ? [`turn on ${lacks.map((feature) => featureNames[feature]).join(', ')}`] : []),
+    ...(lacks.length > 0 ? [`turn on ${names.replace(/.*, /, '$&and ')}`] : []),
   ];
   // The guard changes nothing without a unit, and the command needs Pairbeat on both nodes.
   const matters = outdated.length > 0 || lacks.some((feature) => feature !== 'guard' || unitGuard?.units.length !== 0);

@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import type { Finding } from '../../core/findings/report.ts';
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
+import { findingCodes } from '../../protocol/readiness.ts';
 import { authenticationOf } from '../access/authentication.ts';
 import {
   clientRule,
@@ -73,11 +74,6 @@ function weakness(options: ServerOptions, file: string, peers: readonly string[]
   ];
 }
 
-export const plainNotes: readonly [Finding, Finding] = [
-  note('The replication can cross the network unencrypted. Run "pairbeat upgrade".'),
-  note('The rule for clients in pg_hba.conf admits superusers, and connections without TLS. Run "pairbeat upgrade".'),
-];
-
 export const accessCheck: Check = {
   intervalMs: 10_000,
   async run(context) {
@@ -107,9 +103,13 @@ export const accessCheck: Check = {
       tls === 'off' ||
       ofRole !== roleRules(options.installation, options.replicationUser, addresses, 'required').wanted;
     const isDue = isManaged && addresses.length > 0 && wanted !== present;
+    const plain = [
+      isPlain && 'The replication can cross the network unencrypted.',
+      clientRule.test(wanted) && 'The rule for clients in pg_hba.conf admits superusers, and connections without TLS.',
+    ];
     return [
       ...(isDue ? update(options, file, wanted) : []),
-      ...plainNotes.filter((_, at) => [isPlain, clientRule.test(wanted)][at]),
+      ...plain.flatMap((text) => (text ? { ...note(text), code: findingCodes.plainDatabase } : [])),
       ...exposure(options, file, wanted),
       ...weakness(options, file, hosts),
     ];

@@ -6,7 +6,7 @@ import {
   type ReplicationReport,
   replicationAttribute,
 } from '../../core/replication/report.ts';
-import { plainNotes } from '../findings/access.ts';
+import { findingCodes } from '../../protocol/readiness.ts';
 import type { ManagerParts, Situation } from './parts.ts';
 import { messageAttribute, type PeerMessage } from './peer-message.ts';
 
@@ -49,17 +49,19 @@ export class Publisher {
     report: ReplicationReport,
     hasStartFailed: boolean,
   ): void {
-    const { link, resource } = this.#parts;
+    const { link, resource, checks: { findings = [] } = {} } = this.#parts;
     if (this.#id !== undefined && this.#id !== id) link.publish(self, messageAttribute(this.#id), undefined, true);
     this.#id = id;
-    const isPlain = plainNotes.some((note) => this.#parts.checks?.findings.includes(note));
+    // The status names these findings in its note about `pairbeat upgrade`.
+    const others = findings.filter(({ code }) => code !== findingCodes.plainDatabase);
+    const isPlain = others.length < findings.length;
     link.publish(self, messageAttribute(id), JSON.stringify({ ...message, isPlain }), true);
     // The primary must have its score before the replica can get one.
     if (this.#parts.clock.nowMs() >= this.#heldUntilMs || message.grant !== undefined)
       this.#score = score ?? this.#score;
     this.hasScore = this.#score !== undefined && link.publish(self, `master-${resource}`, scores[this.#score], false);
     link.publish(self, replicationAttribute(resource), this.#textOf(report), true);
-    link.publish(self, findingsAttribute(resource), formatFindings(this.#parts.checks?.findings ?? []), true);
+    link.publish(self, findingsAttribute(resource), formatFindings(others), true);
     this.#log(report, hasStartFailed);
   }
 

@@ -1,9 +1,10 @@
 /** Formats what the nodes have checked and found, for `pairbeat status` and `pairbeat readiness`. */
-import type { NodeReadiness } from '../../../protocol/readiness.ts';
+import { findingCodes, type NodeReadiness } from '../../../protocol/readiness.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { wrap } from '../../common/text.ts';
 
 const subjectsShown = 8;
+const { openPage, plainVolume } = findingCodes;
 
 const line = (terminal: Terminal, text: string): string => wrap(text, terminal.columns, '    ', '  ');
 
@@ -14,7 +15,7 @@ function checkedLines(checked: NodeReadiness['checked']): string[] {
   return [...bySubject].map(([subject, items]) => `${subject}: ${[...items].join('; ')}`);
 }
 
-/** The other findings are reasons of the verdict, so only the notes are listed here. */
+/** The other findings are reasons of the verdict, or part of the closing note about `pairbeat upgrade`. */
 export function checkedText(terminal: Terminal, nodes: readonly NodeReadiness[]): string {
   const lines = checkedLines(nodes.flatMap(({ checked }) => checked));
   if (lines.length === 0) return '';
@@ -22,7 +23,7 @@ export function checkedText(terminal: Terminal, nodes: readonly NodeReadiness[])
     lines.length > subjectsShown ? [`and ${lines.length - subjectsShown} more: see "pairbeat readiness"`] : [];
   const notes = nodes.flatMap(({ node, findings }) =>
     findings
-      .filter(({ level }) => level === 'note')
+      .filter(({ level, code }) => level === 'note' && code !== openPage && code !== plainVolume)
       .map(({ resource = 'the host', text }) => `${resource} on ${node}: ${text}`),
   );
   const head = `Checked on ${nodes.map(({ node }) => node).join(' and ')}${nodes.length === 1 ? ' only' : ''}\n`;

@@ -27,7 +27,7 @@ function report(own: object, peers: object, inputs: object, { hasUnit = true, pr
 it('names the command and all that is missing in one note, which the terminal shows once', () => {
   const upgrade = report({}, { '#host-build': 'b1 outdated' }, inputsWith(false));
   expect(upgrade.note).toBe(
-    'Run "pairbeat upgrade" to renew the agent host on node2, and to turn on the unit guard, health failover, request monitoring, the automatic rehearsal.',
+    'Run "pairbeat upgrade" to renew the agent host on node2, and to turn on the unit guard, health failover, request monitoring, and the automatic rehearsal.',
   );
   const text = statusText({ columns: 200 } as never, { ...healthy, upgrade, healthFailover: { isOn: false } });
   expect(text.match(/.*pairbeat (upgrade|health-failover).*/g)).toEqual([upgrade.note]);
@@ -49,6 +49,17 @@ it('has no note for a pair without a unit that lacks only features for units', (
 it('names the encryption if either node has found a plain volume on a shared link', () => {
   const readiness = [{ findings: [] }, { findings: [{ code: 'plain-volume' }] }];
   expect(report(chosenOff, {}, { ...inputsWith(true), readiness }).note).toContain('the encryption of volumes');
+});
+
+it('is the only place where the status names an open page and a plain volume', () => {
+  const findings = ['open-page', 'plain-volume', 'web'].map(
+    (code) => ({ level: 'note', code, text: `<${code}>` }) as const,
+  );
+  const readiness = [{ node: 'node1', checked: [{ what: 'units' }], findings }];
+  const upgrade = report(chosenOff, {}, { ...inputsWith(true), readiness });
+  const text = statusText({ columns: 300 } as never, { ...healthy, upgrade, readiness });
+  expect(text.match(/<.*>/g)).toEqual(['<web>']);
+  expect(text).toMatch(/turn on the sign-in .*, and the encryption of volumes on a shared network\.\n$/);
 });
 
 it('has no note while the peer runs Heartbeat', () => {
