@@ -35,6 +35,7 @@ export interface InitPlan extends Placement {
   readonly keepsKey: boolean;
   readonly installsUnit: boolean;
   readonly rehearses: boolean;
+  readonly securesWitness?: boolean;
   readonly warnings: readonly string[];
   /** It is absent if no request is wanted. The units that do not answer yet get theirs after the start. */
   readonly requests?: readonly UnitRequest[];

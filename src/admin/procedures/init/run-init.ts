@@ -16,7 +16,6 @@ import {
   type Unfinished,
 } from '../runner/run-procedure.ts';
 import type { NodeProblem, PairResult } from '../witness/pair-change.ts';
-import { securingText } from '../witness/secure-server.ts';
 import { type Both, clusterPort, type Host, type HostFacts } from './host.ts';
 import type { JudgeLinks } from './link-choice.ts';
 import { newKey, onBoth, otherSide, type Pair, surveyBoth, testLinks, undoBoth } from './pair.ts';
@@ -167,8 +166,7 @@ async function prepare(
   if (!planned.ok) return planned;
   const isOpen = (await parts.checkWitness?.()) ?? success(false);
   if (!isOpen.ok) return isOpen;
-  const warnings = [...planned.value.warnings, ...(isOpen.value ? [securingText] : [])];
-  const plan = await withRequests({ ...planned.value, warnings }, request, pair.hosts, facts);
+  const plan = await withRequests({ ...planned.value, securesWitness: isOpen.value }, request, pair.hosts, facts);
   for (const { address, devices } of placementsOf(plan)) {
     parts.progress(`Checking that ${address.ip} is free ...`);
     // The hosts take turns, because a simultaneous probe of the other would count as a claim to the address.

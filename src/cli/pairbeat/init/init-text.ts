@@ -4,6 +4,7 @@ import { clusterPort, type HostNetworks } from '../../../admin/procedures/init/h
 import { linkText, linkToAddress } from '../../../admin/procedures/init/networks.ts';
 import { filesOf, type InitPlan, placementsOf } from '../../../admin/procedures/init/plan.ts';
 import type { InitOutcome } from '../../../admin/procedures/init/run-init.ts';
+import { securingText } from '../../../admin/procedures/witness/secure-server.ts';
 import { rehearsalPlanText } from '../../../protocol/rehearsal-view.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { wrap } from '../../common/text.ts';
@@ -44,7 +45,7 @@ export function planText(columns: number, plan: InitPlan, steps: readonly string
     row('recovery', 'restart a failed resource, move at the third failure, and do not move back'),
     ...(plan.rehearses ? [row('rehearsal', rehearsalPlanText)] : []),
     ...(purpose.witness === '' ? [row('protection', 'none: if all links fail, both hosts take the address')] : []),
-    ...plan.warnings.map((warning) => row('warning', warning)),
+    ...plan.warnings.concat(plan.securesWitness ? securingText : []).map((warning) => row('warning', warning)),
     ...steps.map((step, at) => wrap(`${step}.`, columns, '     ', `  ${at + 1}. `)),
     'A failure or Ctrl-C undoes these steps.\n\n',
   ].join('');

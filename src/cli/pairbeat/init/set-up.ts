@@ -19,7 +19,7 @@ import { unicastLines } from '../../../admin/procedures/init/unicast-lines.ts';
 import type { RunProblem, RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
 import { type AddOptions, addWitness } from '../../../admin/procedures/witness/add.ts';
 import { connectedNode } from '../../../admin/procedures/witness/remote-node.ts';
-import { checkServer, securingText } from '../../../admin/procedures/witness/secure-server.ts';
+import { checkServer } from '../../../admin/procedures/witness/secure-server.ts';
 import { checkReadiness } from '../../../admin/readiness.ts';
 import { chooseRequests, nodeAsker, noRequestText, storeRequests } from '../../../admin/requests.ts';
 import { setUnitGuard } from '../../../admin/unit-guard.ts';
@@ -152,13 +152,13 @@ function partsOf(call: Call, hosts: Both<Host>): InitParts {
     checkWitness: server && (() => checkServer(server, { ...server, given })),
     addWitness:
       server &&
-      (({ watchdog, warnings }) =>
+      (({ watchdog, securesWitness = false }) =>
         addWitness({
           ...server,
           runDir,
           given,
           watchdog,
-          maySecure: async () => warnings.includes(securingText),
+          maySecure: async () => securesWitness,
           peerSteps,
           interrupted,
           isLocal: false,

@@ -5,6 +5,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Host } from '../../../../../src/admin/procedures/init/host.ts';
 import type { InitRequest } from '../../../../../src/admin/procedures/init/plan.ts';
 import { type InitParts, runInit } from '../../../../../src/admin/procedures/init/run-init.ts';
+import { securingText } from '../../../../../src/admin/procedures/witness/secure-server.ts';
 import { planText } from '../../../../../src/cli/pairbeat/init/init-text.ts';
 import { judgeLinks } from '../../../../../src/cli/pairbeat/link-test/link-test-text.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
@@ -142,6 +143,19 @@ describe('several addresses', () => {
     await init({ moreAddresses: [] });
     expect(Object.keys(JSON.parse(beta.read('state/init.json')).purpose)).toEqual(['ip', 'units', 'mode', 'witness']);
   });
+});
+
+it.each([true, false])('may secure the witness only if the plan has said so: %s', async (isOpen) => {
+  const seen: unknown[] = [];
+  await init(
+    {},
+    {
+      checkWitness: async () => success(isOpen),
+      showPlan: (plan) => seen.push(planText(400, plan, []).includes(securingText)),
+      addWitness: async ({ securesWitness }) => success(seen.push(securesWitness)),
+    },
+  );
+  expect(seen).toEqual([isOpen, isOpen]);
 });
 
 describe('the automatic rehearsal', () => {
