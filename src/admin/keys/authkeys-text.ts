@@ -20,40 +20,26 @@ export function rotationIn(text: string): Partial<KeyRotation> {
   return {};
 }
 
-export function withKey(text: string, rotation: KeyRotation, method: string, secret: string): string {
-  const line = `${rotation.next} ${method}${secret === '' ? '' : ` ${secret}`}`;
-  return joined([...withRotationComment(linesOf(text), rotation), line]);
-}
+export type RotationStep = 'add' | 'sign' | 'remove';
 
-/**
- * Makes the new key the signing key. The `auth` line must precede its key, so it goes before the first `auth` or key
- * line.
- */
-export function signingWith(text: string, rotation: KeyRotation): string {
-  const lines = withRotationComment(linesOf(text), rotation);
-  const at = lines.findIndex((line) => isAuthLine(line) || numberOf(line) !== undefined);
-  const before = lines.slice(0, Math.max(0, at));
-  const after = lines.slice(Math.max(0, at)).filter((line) => !isAuthLine(line));
-  return joined([...before, `auth ${rotation.next}`, ...after]);
-}
-
-/**
- * Removes the old key. The comment stays, so that a later `rotate-key` sees a completed rotation, and does not begin
- * another.
- */
-export function withoutKey(text: string, rotation: KeyRotation): string {
-  return joined(withRotationComment(linesOf(text), rotation).filter((line) => numberOf(line) !== rotation.old));
+/** `key` is the method and the secret for `add`. After `remove` the comment stays, and marks a completed rotation. */
+export function withStep(text: string, step: RotationStep, { next, old }: KeyRotation, key: string = ''): string {
+  const lines = [
+    `# rotate-key: key ${next} replaces key ${old} ("pairbeat rotate-key" continues this on either node)`,
+    ...linesOf(withoutRotation(text)),
+  ];
+  if (step === 'add') return joined([...lines, `${next} ${key}`]);
+  if (step === 'remove') return joined(lines.filter((line) => numberOf(line) !== old));
+  // The `auth` line must precede its key, so it goes before the first `auth` or key line.
+  const at = Math.max(
+    0,
+    lines.findIndex((line) => isAuthLine(line) || numberOf(line) !== undefined),
+  );
+  return joined([...lines.slice(0, at), `auth ${next}`, ...lines.slice(at).filter((line) => !isAuthLine(line))]);
 }
 
 export const withoutRotation = (text: string): string =>
   joined(linesOf(text).filter((line) => !rotationLine.test(line)));
-
-function withRotationComment(lines: readonly string[], { next, old }: KeyRotation): string[] {
-  return [
-    `# rotate-key: key ${next} replaces key ${old} ("pairbeat rotate-key" continues this on either node)`,
-    ...lines.filter((line) => !rotationLine.test(line)),
-  ];
-}
 
 /** Only the first letter is tested, because every other line is a key, which begins with a digit, or a comment. */
 function isAuthLine(line: string): boolean {

@@ -4,7 +4,7 @@ import { createReporter } from '../../../core/config/findings.ts';
 import { parseAuthkeys } from '../../../core/config/parse/authkeys.ts';
 import { keyOf } from '../../../core/transport/auth/mac.ts';
 import { applyAuthkeys, readAuthkeys } from '../../keys/authkeys-file.ts';
-import { rotationIn, signingWith, withKey, withoutKey, withoutRotation } from '../../keys/authkeys-text.ts';
+import { rotationIn, withoutRotation, withStep } from '../../keys/authkeys-text.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { TaskContext } from '../runner/task.ts';
@@ -26,11 +26,12 @@ export const keySteps: StepTable<{ edit: NodeStep<{ stage: (typeof stages)[numbe
       const rotated = Object.values(rotationIn(file.value.text)).flatMap((index) => keyOf(authentication, index) ?? []);
       if (rotated.some((key) => key.secret !== secret)) return failure('upgrade-key-rotating', { node });
       let { text } = file.value;
-      if (stage === 'add' && !keyOf(authentication, next)) text = withKey(text, { next, old }, 'aes256gcm', secret);
-      if (stage === 'sign' && old !== next) text = signingWith(text, { next, old });
+      if (stage === 'add' && !keyOf(authentication, next))
+        text = withStep(text, stage, { next, old }, `aes256gcm ${secret}`);
+      if (stage === 'sign' && old !== next) text = withStep(text, stage, { next, old });
       // An interrupted run may have left the secret under a third number.
       for (const key of stage === 'remove' ? authentication.keys : [])
-        if (key.secret === secret && key.index !== next) text = withoutKey(text, { next, old: key.index });
+        if (key.secret === secret && key.index !== next) text = withStep(text, 'remove', { next, old: key.index });
       // The secret is still the old one, so the next `rotate-key` must begin a rotation.
       if (stage === 'remove') text = withoutRotation(text);
       const applied = text === file.value.text ? file : await applyAuthkeys(runDir, file.value, text);

@@ -8,13 +8,13 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { keygenMethods } from '../../../admin/keygen.ts';
+import type { RotationStep } from '../../../admin/keys/authkeys-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { type RotateOptions, rotate } from './rotate.ts';
-import type { RotationStep } from './rotation.ts';
 
 interface RotateKeyOptions extends CommonOptions {
   readonly method?: string;

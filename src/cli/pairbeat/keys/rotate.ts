@@ -18,12 +18,12 @@ import {
   readAuthkeys,
   writePrivate,
 } from '../../../admin/keys/authkeys-file.ts';
-import { type KeyRotation, rotationIn, signingWith, withKey, withoutKey } from '../../../admin/keys/authkeys-text.ts';
+import { type KeyRotation, type RotationStep, rotationIn, withStep } from '../../../admin/keys/authkeys-text.ts';
 import { renewLinkKeys } from '../../../admin/procedures/volume/renew-keys.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Directories } from '../../../protocol/directories.ts';
-import { factsFrom, isDue, type Plan, planRotation, type RotationFacts, type RotationStep } from './rotation.ts';
+import { factsFrom, isDue, type Plan, planRotation, type RotationFacts } from './rotation.ts';
 import { doneText, type Instruction, instructionFor, plannedText, stepText } from './rotation-text.ts';
 
 export interface RotateOptions {
@@ -93,10 +93,11 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
       const method = options.method ?? defaultMethod(facts);
       const supported = plan.step === 'add' ? checkMethod(method, facts, rotation.next) : success(undefined);
       if (!supported.ok) return supported;
+      const key = `${method} ${randomBytes(method === 'sha512' ? 64 : 32).toString('hex')}`;
       const taken = await applyAuthkeys(
         options.directories.runDir,
         file,
-        changedText(plan.step, rotation, method, file.text),
+        withStep(file.text, plan.step, rotation, key),
       );
       if (!taken.ok) return taken;
       steps.push(plan.step);
@@ -162,12 +163,6 @@ function namedBy(next: number, written: Partial<KeyRotation>): Partial<KeyRotati
   return written.next === next ? written : { next };
 }
 
-function changedText(step: RotationStep, rotation: KeyRotation, method: string, text: string): string {
-  if (step === 'add')
-    return withKey(text, rotation, method, randomBytes(method === 'sha512' ? 64 : 32).toString('hex'));
-  return step === 'sign' ? signingWith(text, rotation) : withoutKey(text, rotation);
-}
-
 /**
  * Keeps the method of the current key, if it encrypts. For a Heartbeat 3 peer it is sha1, the best that the peer
  * supports.
@@ -212,7 +207,7 @@ function writePeerFile(
   { text }: AuthkeysOnDisk,
 ): Result<void> {
   if (peerFile === undefined) return success(undefined);
-  if (peer.product === 'heartbeat') return writePrivate(peerFile, signingWith(text, plan.exchange));
+  if (peer.product === 'heartbeat') return writePrivate(peerFile, withStep(text, 'sign', plan.exchange));
   // In later steps the peer already has both keys, and its file records its own progress.
   return plan.awaited === 'peer-accepts' ? writePrivate(peerFile, text) : success(undefined);
 }

@@ -6,9 +6,9 @@
  * must perform: accept the new key, sign with it, or remove the old one.
  */
 
-import type { KeyRotation } from '../../../admin/keys/authkeys-text.ts';
+import type { KeyRotation, RotationStep } from '../../../admin/keys/authkeys-text.ts';
 import type { NodeReport } from '../../../protocol/status.ts';
-import type { Awaited, RotationStep } from './rotation.ts';
+import type { Awaited } from './rotation.ts';
 
 export interface Instruction {
   readonly text: string;

@@ -4,11 +4,9 @@
  * (`remove`). Each node always accepts the key that its peer signs with, so the rotation can be interrupted and resumed
  * at any point.
  */
-import type { KeyRotation } from '../../../admin/keys/authkeys-text.ts';
+import type { KeyRotation, RotationStep } from '../../../admin/keys/authkeys-text.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { KeysOfNode, NodeReport, StatusReport } from '../../../protocol/status.ts';
-
-export type RotationStep = 'add' | 'sign' | 'remove';
 
 /** The step that the peer must perform before this node can continue. */
 export type Awaited = 'peer-accepts' | 'peer-signs' | 'peer-removes';
