@@ -15,6 +15,9 @@ const answerMarginMs = 10_000;
 export const checkReadiness = (runDir: string, waitMs: number = readinessWaitMs): Promise<Result<ReadinessAnswer>> =>
   ask(runDir, 'checkReadiness', { waitMs }, { timeoutMs: waitMs + answerMarginMs });
 
+export const isFullyChecked = (runDir: string): Promise<boolean> =>
+  checkReadiness(runDir).then((answer) => answer.ok && answer.value.isCurrent);
+
 /** A host may just have been broken or repaired, or a unit may have written its first data. If it does not answer soon, its last result applies. */
 export const checkBeforeMove = (runDir: string): Promise<unknown> => checkReadiness(runDir, 10_000);
 

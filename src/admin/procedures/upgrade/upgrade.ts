@@ -9,7 +9,7 @@ import { installedBuild } from '../../../io/files/installed-build.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { featureNames } from '../../../protocol/upgrade.ts';
-import { checkReadiness } from '../../readiness.ts';
+import { checkReadiness, isFullyChecked } from '../../readiness.ts';
 import { chooseRequests, nodeAsker } from '../../requests.ts';
 import { planOf } from '../patch/plan.ts';
 import { movableFrom, readModel, waitUntilReady } from '../rolling/ready.ts';
@@ -24,6 +24,8 @@ import { awaitStatus, renewAgentHost, renewDaemon, upgradeSteps } from './renew.
 type Check = Promise<Result<Checked<TaskOutcome>>>;
 
 const settleMs = 60_000;
+/** Only the readiness checks find an open page or a plain volume. */
+const uncheckedText = 'The steps are done, but more may be left, because a check did not finish. Repeat the command.';
 const codes = { interrupted: 'procedure-interrupted', notConfirmed: 'procedure-not-confirmed' } as const;
 
 /** This run leaves the features in `skipped` off. */
@@ -47,7 +49,7 @@ async function check(parts: TaskParts, skipped: readonly string[]): Check {
     () => refuseBesideTask(pair, 'upgrade'),
   );
   if (!idle.ok) return idle;
-  await checkReadiness(pair.directories.runDir);
+  const isChecked = await isFullyChecked(pair.directories.runDir);
   // A daemon that has just restarted does not know its settings yet.
   const status = await awaitStatus(parts, self, settleMs, ({ upgrade, unitGuard, rehearsal, resourceManager }) =>
     upgrade && ((!unitGuard && hasSystemd(pair.directories.runDir)) || (!rehearsal && resourceManager === 'crm'))
@@ -56,7 +58,7 @@ async function check(parts: TaskParts, skipped: readonly string[]): Check {
   );
   if (!status.ok) return status;
   const isCurrent = (node: string): boolean => status.value.upgrade?.builds[node] === installedBuild();
-  return pair.nodes.every(isCurrent) ? plan(parts, status.value, skipped) : planDaemons(parts, isCurrent);
+  return pair.nodes.every(isCurrent) ? plan(parts, status.value, skipped, isChecked) : planDaemons(parts, isCurrent);
 }
 
 /** The package normally does this. The rest of the plan needs the new daemons. */
@@ -119,7 +121,7 @@ function clientsText(status: StatusReport, restarts: readonly string[]): { isInt
   };
 }
 
-async function plan(parts: TaskParts, status: StatusReport, skipped: readonly string[]): Check {
+async function plan(parts: TaskParts, status: StatusReport, skipped: readonly string[], isChecked: boolean): Check {
   const { pair } = parts;
   const { runDir } = pair.directories;
   const lacks = status.upgrade?.lacks ?? [];
@@ -171,6 +173,7 @@ async function plan(parts: TaskParts, status: StatusReport, skipped: readonly st
     data,
     steps: titles,
   });
+  if (steps.length === 0 && !isChecked) return failure('readiness-unfinished');
   if (steps.length === 0)
     return success({
       kind: 'unchanged',
@@ -194,7 +197,8 @@ async function plan(parts: TaskParts, status: StatusReport, skipped: readonly st
         await checkReadiness(runDir);
         const cluster = await readModel(pair);
         const reasons = cluster.ok ? cluster.value.verdict.reasons : [];
-        return outcome('done', 'The upgrade is finished.', ...reasons.map((reason) => `Note: ${reason.text}`));
+        const head = isChecked ? 'The upgrade is finished.' : uncheckedText;
+        return outcome('done', head, ...reasons.map((reason) => `Note: ${reason.text}`));
       },
     },
   });

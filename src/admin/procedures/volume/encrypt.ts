@@ -1,8 +1,9 @@
 /** Tests the encryption of a replication link, and turns it on for the volumes that `pairbeat upgrade` finds without it. */
-import { type Result, success } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import { type ConfiguredVolume, volumesIn } from '../../../core/volume/configured.ts';
 import type { VolumeSettings } from '../../../core/volume/settings.ts';
 import { findingCodes } from '../../../protocol/readiness.ts';
+import { isFullyChecked } from '../../readiness.ts';
 import { deleteOption, setOption } from '../../resource-options.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth, peerOf, type RunningPair } from '../runner/running-pair.ts';
@@ -59,12 +60,15 @@ async function encrypt(context: TaskContext, volume: ConfiguredVolume): Promise<
 }
 
 export async function encryptVolumes(context: TaskContext): Promise<Result<unknown>> {
+  // A daemon that the upgrade has just restarted has no findings yet.
+  const isChecked = await isFullyChecked(context.pair.directories.runDir);
   const [status, cib] = [await context.pair.status(), await context.pair.readCib()];
   if (!status.ok || !cib.ok) return status.ok ? cib : status;
   const findings = (status.value.readiness ?? []).flatMap((node) => node.findings);
   const plain = volumesIn(cib.value).filter(({ id }) =>
     findings.some(({ code, resource }) => code === findingCodes.plainVolume && resource === id),
   );
+  if (plain.length === 0 && !isChecked) return failure('readiness-unfinished');
   const results: Result<unknown>[] = [];
   for (const volume of plain) results.push(await encrypt(context, volume));
   return results.find(({ ok }) => !ok) ?? cib;

@@ -19,6 +19,7 @@ const newWorld = () => ({
   data: undefined as { node: string; folder: string } | undefined,
   isGuardOn: false,
   isKeyWeak: false,
+  isChecked: true,
   autoFailback: 'off',
   proposal: { url: 'http://*/', accepts: 'below500' } as object | undefined,
   stored: undefined as unknown,
@@ -43,6 +44,7 @@ vi.mock('../../../../../src/admin/procedures/rolling/move-all.ts', () => ({
 }));
 vi.mock('../../../../../src/client/connection.ts', () => ({
   async ask(_: string, verb: string, input: { node?: string; requests?: unknown }) {
+    if (verb === 'checkReadiness') return success({ isCurrent: world.isChecked });
     if (verb === 'guardUnits') world.isGuardOn = true;
     if (verb === 'setRequests') world.stored = input.requests;
     const feature = { guardUnits: 'guard', healthFailover: 'health', setRequests: 'requests' }[verb];
@@ -123,6 +125,16 @@ it('renews the passive host, moves once, turns the features on, and then has not
   expect(world.plan).toMatch(/web.service is to be monitored with http.*Clients are interrupted/s);
   expect(await run()).toMatchObject({ value: { outcome: 'unchanged' } });
   expect(world.log).toEqual(whole);
+});
+
+it('never says that nothing is left while the readiness checks do not finish', async () => {
+  world.isChecked = false;
+  const unfinished = { ok: false, problem: { code: 'readiness-unfinished' } };
+  expect([await run(), world.log, await run()]).toMatchObject([
+    { value: { lines: [expect.stringMatching(/more may be left/)] } },
+    whole,
+    unfinished,
+  ]);
 });
 
 it('says that a unit with local data no longer fails over, and returns its group to it', async () => {

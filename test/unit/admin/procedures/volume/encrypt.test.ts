@@ -38,3 +38,9 @@ it.each([
   });
   expect([result.ok, values, commands]).toEqual([blockedPort === undefined, expected, firewall]);
 });
+
+it('fails if the checks cannot tell which volume is plain', async () => {
+  const parts = (await FakePair.with('')).runs.parts();
+  const result = await encryptVolumes({ ...parts, pair: { ...parts.pair, status: async () => success({} as never) } });
+  expect(result).toMatchObject({ problem: { code: 'readiness-unfinished' } });
+});
