@@ -109,8 +109,7 @@ export const fencingMessages: MessageTable = {
   },
   'fence-secret-in-arguments': {
     what: '{agent} passes its secrets in process arguments, which every local user can read, because {reason}.',
-    advice:
-      'Put a shell command into an executable file, reinstall Pairbeat or free space in /run. Then change the secrets.',
+    advice: 'Put a script into an executable file, reinstall Pairbeat or free space in /run. Then change the secrets.',
   },
   'fence-late-result': {
     what: 'An abandoned attempt to fence {peer} has ended: the device {outcome}[ ({detail})].',

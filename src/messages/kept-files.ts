@@ -161,8 +161,7 @@ export const keptFileMessages = {
   },
   'kept-files-test-slow': {
     what: 'The changes[ in {paths}] are not copied yet, because "{test}" did not finish in time on {node}.',
-    advice:
-      'Check the load of {node} and what the test waits for. Then run "pairbeat files sync" or repeat your command.',
+    advice: 'Find what slows the test on {node}. Then run "pairbeat files sync", or repeat your command.',
   },
   'kept-files-rejected': {
     what: 'The changes[ that {sender} has made in {paths}] are not copied, because "{test}" fails with them on {node}: {error}.',

@@ -17,8 +17,6 @@ export const readinessWaitMs = 60_000;
 
 /** The text names no node, so that the status can list a finding of both nodes once. */
 export interface ReadinessFinding extends Finding {
-  /** The kind of the finding, by default the name of its check. A report of release 1.2.0 has none. */
-  readonly code?: string;
   /** What it is about, such as a path, if that is narrower than the resource. */
   readonly subject?: string;
   /** The ID of the resource. Without it, the finding concerns the whole host. */

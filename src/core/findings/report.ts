@@ -15,7 +15,7 @@ export interface Finding {
   readonly level: (typeof findingLevels)[number];
   /** What is wrong, what it means and what to do. Every user may read it. */
   readonly text: string;
-  /** The kind of the finding, if another part tests for it. The attribute does not carry it. */
+  /** The kind of the finding, by default its readiness check. The attribute and a report of release 1.2.0 lack it. */
   readonly code?: string;
 }
 

@@ -62,21 +62,19 @@ export async function callWithWrappers(
     /^(use_)?sudo$/.test(name) ? [] : `${name}=${value}\n`,
   );
   const hidden = input === undefined ? { environment: values, searchFirst: wrappers } : { input: lines.join('') };
-  const run = (): ReturnType<typeof call> => {
-    exposures.delete(command.file);
-    return call({ ...command, ...hidden, environment: { ...hidden.environment, ...environment } });
-  };
-  if ('ipmitool' in clients) return run();
   const settings = Object.entries({ defCommunity: community, defAuthPassphrase: password, defPrivPassphrase: privacy });
   const text = settings.flatMap(([name, value]) => (value ? `${name} "${value.replace(/["\\]/g, '\\$&')}"\n` : []));
   let folder: string | undefined;
   const remove = (): unknown => folder && rmSync(folder, { recursive: true, force: true });
   try {
-    folder = mkdtempSync(join(secretsDir || toolsDir, 'fence-'));
-    writeFileSync(join(folder, 'snmp.conf'), text.join(''), { mode: 0o600 });
-    environment['SNMPCONFPATH'] = `/etc/snmp:/usr/share/snmp:/root/.snmp:${folder}`;
+    if (!('ipmitool' in clients)) {
+      folder = mkdtempSync(join(secretsDir || toolsDir, 'fence-'));
+      writeFileSync(join(folder, 'snmp.conf'), text.join(''), { mode: 0o600 });
+      environment['SNMPCONFPATH'] = `/etc/snmp:/usr/share/snmp:/root/.snmp:${folder}`;
+    }
   } catch {
     return unwrapped('snmp.conf cannot be written').finally(remove);
   }
-  return run().finally(remove);
+  exposures.delete(command.file);
+  return call({ ...command, ...hidden, environment: { ...hidden.environment, ...environment } }).finally(remove);
 }

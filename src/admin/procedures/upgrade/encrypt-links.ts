@@ -26,9 +26,8 @@ export const keySteps: StepTable<{ edit: NodeStep<{ stage: (typeof stages)[numbe
       const rotated = Object.values(rotationIn(file.value.text)).flatMap((index) => keyOf(authentication, index) ?? []);
       if (rotated.some((key) => key.secret !== secret)) return failure('upgrade-key-rotating', { node });
       let { text } = file.value;
-      if (stage === 'add' && !keyOf(authentication, next))
+      if ((stage === 'add' && !keyOf(authentication, next)) || (stage === 'sign' && old !== next))
         text = withStep(text, stage, { next, old }, `aes256gcm ${secret}`);
-      if (stage === 'sign' && old !== next) text = withStep(text, stage, { next, old });
       // An interrupted run may have left the secret under a third number.
       for (const key of stage === 'remove' ? authentication.keys : [])
         if (key.secret === secret && key.index !== next) text = withStep(text, 'remove', { next, old: key.index });

@@ -25,7 +25,7 @@ type Check = Promise<Result<Checked<TaskOutcome>>>;
 
 const settleMs = 60_000;
 /** Only the readiness checks find an open page or a plain volume. */
-const uncheckedText = 'The steps are done, but more may be left, because a check did not finish. Repeat the command.';
+const uncheckedText = 'A readiness check did not finish, so more may be left. Repeat the command after these steps.';
 const codes = { interrupted: 'procedure-interrupted', notConfirmed: 'procedure-not-confirmed' } as const;
 
 /** This run leaves the features in `skipped` off. */
@@ -138,7 +138,7 @@ async function plan(parts: TaskParts, status: StatusReport, skipped: readonly st
     (one) => settings[one]?.isOn === false && !lacks.includes(one),
   );
   const stays = [
-    ...changesFor(status, restarts),
+    ...changesFor(status, restarts).concat(isChecked ? [] : uncheckedText),
     ...declined.map((one) => `You have turned ${featureNames[one]} off, and it stays off.`),
     ...lacks.flatMap((one) => (skipped.includes(one) ? `You have skipped ${featureNames[one]}.` : [])),
   ];
