@@ -182,6 +182,7 @@ function informLease({ node, lease }: Engine, event: NodeEvent, queue: EngineEve
         record: event.leaseRecord,
         hostLease: event.hello.lease,
         restartOfUs: restartOfUs(node, event),
+        peerGeneration: event.storedPeerGeneration,
       },
     });
   else if (node.idle === undefined && isInUse(lease, node.options.witness !== undefined))

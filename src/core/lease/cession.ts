@@ -7,6 +7,7 @@
  * confirmed that it no longer relies on it.
  */
 import type { LeaseMessage } from './message.ts';
+import type { LeaseRecord } from './record.ts';
 import { isWatchdogWeakened } from './reliance.ts';
 import { hasUnknownExemption, isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
 import { isActiveNode, isTogether } from './turn.ts';
@@ -16,10 +17,15 @@ export function isOffering(state: LeaseState): boolean {
   return state.record.hasCeded && state.cession.isOffered && isOnDisk(state, ({ hasCeded }) => hasCeded);
 }
 
+/** A restart of the peer voids the stored cession, so the vote can be returned although the disk hangs or fails. */
+export const hasCessionOf = ({ holdsCession, cededBy }: LeaseRecord, peerGeneration: number | undefined): boolean =>
+  holdsCession && (cededBy === undefined || cededBy === peerGeneration);
+
 /** Returns whether this daemon, or the next one, may use the peer's vote. */
-export function mayHoldCession(state: LeaseState): boolean {
+export function mayHoldCession({ state, facts }: LeaseStep): boolean {
   const { record } = state;
-  return record.holdsCession || record.isSeizing === true || !isOnDisk(state, ({ holdsCession }) => !holdsCession);
+  const isReturnStored = isOnDisk(state, (stored) => !hasCessionOf(stored, facts.peerGeneration));
+  return record.holdsCession || record.isSeizing === true || !isReturnStored;
 }
 
 /** Offers or recalls the vote. While the nodes are apart, nothing changes: the peer may depend on the vote just then. */
@@ -57,7 +63,10 @@ export function readCession(step: LeaseStep, { flags, echoUs }: LeaseMessage): v
   const isPeerUninformed = hasUnknownExemption(step) || isWatchdogWeakened(state);
   const holdsCession =
     flags.includes('cedes') || (record.holdsCession && (isPeerUninformed || record.isSeizing === true));
-  state.record = { ...record, holdsCession, hasCeded: record.hasCeded && !isReturned };
+  // A peer that has just booted repeats its earlier offer, and recalls it at once if it reaches the witness.
+  const isRepeated = record.holdsCession && !(flags.includes('cedes') && flags.includes('noWitness'));
+  const cededBy = !holdsCession ? undefined : isRepeated ? record.cededBy : step.facts.peerGeneration;
+  state.record = { ...record, holdsCession, cededBy, hasCeded: record.hasCeded && !isReturned };
 }
 
 /** Returns whether the peer could be given the only vote, and does not have it yet. */
@@ -66,5 +75,5 @@ export function canCede(step: LeaseStep): boolean {
   if (state.exchange.terms === undefined || facts.peerIs !== 'up' || facts.isPeerLeaving || !isTogether(step))
     return false;
   const isTaken = isOffering(state) && state.exchange.received?.flags.includes('holdsCession') === true;
-  return !isTaken || mayHoldCession(state);
+  return !isTaken || mayHoldCession(step);
 }

@@ -21,6 +21,7 @@ export type LeaseEvent = {
       readonly hostLease: HostLease | undefined;
       /** When the previous daemon began, if this one follows it so closely that both are one restart. */
       readonly restartOfUs?: Microseconds | undefined;
+      readonly peerGeneration?: number | undefined;
     }
   /** The deadline of the machine has passed, or the facts may have changed. */
   | { readonly type: 'timer' }

@@ -108,7 +108,7 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   const latest = state.witness.pending ?? state.witness.last;
   if (facts.witness?.keepsState === true && latest !== undefined && asksForVote(latest.request)) flags.push('claims');
   if (isOffering(state)) flags.push('cedes');
-  if (mayHoldCession(state)) flags.push('holdsCession');
+  if (mayHoldCession(step)) flags.push('holdsCession');
   if (state.witness.problem !== undefined) flags.push('noWitness');
   if (facts.skipsDeviceWait === true) flags.push('noWait');
   if (facts.servesUnmanaged) flags.push('unmanaged');

@@ -24,6 +24,8 @@ export interface LeaseRecord {
   readonly hasCeded: boolean;
   /** The peer has ceded its vote to this node. A new daemon uses it only after a quick restart. */
   readonly holdsCession: boolean;
+  /** The generation of the peer that has ceded it. A new daemon that knows a later one does not use the vote. */
+  readonly cededBy?: number | undefined;
   /** Since when the daemon that wrote this has been the survivor (survivor.ts). It applies to one boot only. */
   readonly survivorSinceUs?: Microseconds;
   /** A request that takes the witness's vote from the peer may be on its way, so a ceded vote must not be returned. */
@@ -48,6 +50,7 @@ export function recordText({
   promiseMs,
   hasCeded,
   holdsCession,
+  cededBy,
   exemptGroups,
   source,
   survivorSinceUs,
@@ -60,6 +63,7 @@ export function recordText({
     promiseMs,
     hasCeded,
     holdsCession,
+    cededBy,
     exemptGroups,
     source,
     survivorSinceUs,

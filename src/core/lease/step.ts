@@ -10,7 +10,7 @@
 import { unreachable } from '../base/assert.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import { settleBinding } from './binding.ts';
-import { canCede, settleCession } from './cession.ts';
+import { canCede, hasCessionOf, settleCession } from './cession.ts';
 import { recordWritten, writeRecord } from './disk.ts';
 import type { LeaseEffect, LeaseEvent, LeaseFacts } from './events.ts';
 import { receiveLeaseMessage, sendLeaseMessage } from './exchange.ts';
@@ -123,7 +123,7 @@ function boot(step: LeaseStep, event: Extract<LeaseEvent, { type: 'boot' }>): vo
   const { nowUs } = state;
   // After a break in this node's service, an operator may have told the peer that it is off.
   const isSurvivor = record.survivorSinceUs !== undefined && record.survivorSinceUs >= restartOfUs;
-  const holdsCession = record.holdsCession && (isSurvivor || nowUs < (hostLease?.untilUs ?? 0));
+  const holdsCession = hasCessionOf(record, event.peerGeneration) && (isSurvivor || nowUs < (hostLease?.untilUs ?? 0));
   state.record = { ...withoutSurvivor(record), holdsCession, ...(isSurvivor && { survivorSinceUs: nowUs }) };
   state.record = withInheritedReliance(state.record, hostLease?.reliedOn);
   state.disk.stored = record;

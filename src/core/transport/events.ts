@@ -53,8 +53,9 @@ export type TransportEvent =
   | { readonly type: 'linkTest'; readonly nowUs: Microseconds; readonly durationMs: number }
   /**
    * The peer's new generation is on disk and may be accepted. Storing it first lets this node reject replays of older
-   * generations after a restart.
+   * generations after a restart. `peerGenerationNoted` says that it is stored only until the next boot.
    */
+  | { readonly type: 'peerGenerationNoted'; readonly nowUs: Microseconds; readonly requestId: number }
   | { readonly type: 'peerGenerationPersisted'; readonly nowUs: Microseconds; readonly requestId: number }
   /**
    * The wall clock and the load average for the `ts` and `ld` fields, about once a second. No decision uses them:

@@ -73,6 +73,9 @@ export function step(state: TransportState, event: TransportEvent): TransportEff
     case 'socketsDrained':
       if (isActive(context)) judgeAfterDrain(context, event.token);
       break;
+    case 'peerGenerationNoted':
+      if (state.peer?.pending?.requestId === event.requestId) state.peer.pending.isVolatile = true;
+      break;
     case 'peerGenerationPersisted':
       if (isActive(context)) receiveHeldStatus(context, event.requestId);
       break;

@@ -229,6 +229,8 @@ export interface PendingGeneration {
   heardUs: Microseconds;
   /** The lowest message that was rejected during the wait, to be requested again afterwards. */
   refused: RefusedMessage | undefined;
+  /** The disk hangs or fails, so the generation is stored only until the next boot. */
+  isVolatile?: true;
 }
 
 /** The context of one call of `step`: the state, the time, and the effects collected so far. */

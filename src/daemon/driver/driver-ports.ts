@@ -70,6 +70,8 @@ export interface DurableRecords {
    * Stores the peer's newest generation, so that replayed packets of its earlier runs are rejected after a restart too.
    */
   savePeerGeneration(node: string, uuid: string, generation: number, incarnationId?: string): Promise<Result<void>>;
+  /** Keeps those generations for the later daemons of this boot, without the disk. Returns whether that has worked. */
+  notePeers?(): boolean;
   /** Replaces the named record, such as the list of failed stops, and resolves when it is on disk. */
   save(name: string, content: string): Promise<Result<void>>;
   /**

@@ -11,6 +11,7 @@
 import { type Result, success } from '../../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import { leaseFile } from '../../core/lease/record.ts';
+import { withinMs } from '../../io/system/within.ts';
 import { sendToAgentHost } from './agent-host-effects.ts';
 import type { DeferredEffects } from './deferred-effects.ts';
 import type { DriverPorts } from './driver-ports.ts';
@@ -28,6 +29,8 @@ export interface EffectExecutorParts {
 }
 
 const rejoinRetryMs = 1000;
+/** The longest that a restarted peer waits for this node's disk. */
+export const peerWriteMs = 500;
 
 type EffectOf<Type extends EngineEffect['type']> = Extract<EngineEffect, { type: Type }>;
 
@@ -172,21 +175,20 @@ export class EffectExecutor {
   }
 
   /**
-   * Stores the peer's generation. If the write fails, the transport gets no confirmation, and so does not accept that
-   * generation yet. `unwritten` marks a generation that is implausibly far ahead, which is confirmed without being
-   * stored.
+   * Stores the peer's generation, or notes it for this boot if the write is late or fails. `unwritten` marks a
+   * generation that is implausibly far ahead, which is confirmed without being stored.
    */
   async #persistPeerGeneration(effect: EffectOf<'persistPeerGeneration'>): Promise<void> {
     const { ports, feed } = this.#parts;
-    const saved = effect.unwritten
-      ? success(undefined)
-      : await ports.records.savePeerGeneration(effect.node, effect.uuid, effect.generation, effect.incarnationId);
+    const answer = () => ({ nowUs: ports.clock.nowUs(), requestId: effect.requestId });
+    const saving = effect.unwritten
+      ? Promise.resolve(success(undefined))
+      : ports.records.savePeerGeneration(effect.node, effect.uuid, effect.generation, effect.incarnationId);
+    if (!(await withinMs(peerWriteMs, saving))?.ok && ports.records.notePeers?.())
+      feed({ to: 'transport', event: { type: 'peerGenerationNoted', ...answer() } });
+    const saved = await saving;
     this.#logWrite('peers', saved);
-    if (!saved.ok) return;
-    feed({
-      to: 'transport',
-      event: { type: 'peerGenerationPersisted', nowUs: ports.clock.nowUs(), requestId: effect.requestId },
-    });
+    if (saved.ok) feed({ to: 'transport', event: { type: 'peerGenerationPersisted', ...answer() } });
   }
 
   async #persistRecord(effect: EffectOf<'persist'>): Promise<void> {

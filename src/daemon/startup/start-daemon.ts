@@ -134,10 +134,11 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   await history.lastDrill.open(disk, log);
   // The records are what earlier daemons stored, such as failed stops. The callback is for later: a running daemon
   // needs another generation after it has hung for a deadtime, or when the peer demands one of `atLeast`.
-  const records = await openRecords(disk, async (atLeast = 0) => {
+  const laterGeneration = async (atLeast = 0): Promise<Result<number>> => {
     const next = await nextGeneration(directories.stateDir, { ...numbering, atLeast });
     return next.ok ? success(next.value.generation) : next;
-  });
+  };
+  const records = await openRecords(disk, laterGeneration, directories.runDir);
   if (!records.ok) return refuse(log, records.problem);
   const engine = createEngine(configuration, {
     uuid: identity.value.uuid,

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { type Result, success } from '../../core/base/result.ts';
 import type { ClusterEvent } from '../../core/node/effects.ts';
 import { type FileOperations, fileProblem, realFileOperations } from '../../io/files/file-operations.ts';
-import { readPlainFile } from '../../io/files/plain-file.ts';
+import { plainTextOf } from '../../io/files/plain-file.ts';
 import type { Log } from '../../ports/log.ts';
 
 export interface WeightAndSite {
@@ -69,7 +69,7 @@ export function createHostCache(options: HostCacheOptions): HostCache {
   }
 
   function readLines(file: string): ReturnType<typeof parseHostCache>['entries'] {
-    const { entries, ignored } = parseHostCache(textOf(file));
+    const { entries, ignored } = parseHostCache(plainTextOf(file, bytesMax));
     if (ignored > 0) log.write('warning', { code: 'host-cache-unreadable', fields: { file, lines: ignored } });
     return entries;
   }
@@ -157,15 +157,6 @@ export function parseHostCache(text: string): {
     return [{ name: name.toLowerCase(), uuid: hex, weightAndSite: { weight: Number(weight), site } }];
   });
   return { entries, ignored: lines.length - entries.length };
-}
-
-function textOf(file: string): string {
-  try {
-    return readPlainFile(file, bytesMax)?.toString() ?? '';
-  } catch {
-    // A file that cannot be read counts as empty, like a missing one, because no decision depends on its values.
-    return '';
-  }
 }
 
 /** Formats a UUID in the 8-4-4-4-12 form of RFC 9562. */

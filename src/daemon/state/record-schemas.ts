@@ -200,6 +200,7 @@ export const parseLease: JsonParser<WrittenInBoot & LeaseRecord> = jsonParser({
     promiseMs: safeInteger,
     hasCeded: { type: 'boolean' },
     holdsCession: { type: 'boolean' },
+    cededBy: safeInteger,
     survivorSinceUs: safeInteger,
     isSeizing: { type: 'boolean' },
     awayWitness: text,

@@ -12,6 +12,7 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { assert } from '../../core/base/assert.ts';
 import type { JsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -29,6 +30,7 @@ import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts'
 import { unmanagedAtPeerFile } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import { standbyFile } from '../../core/node/standby-state.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
+import { plainTextOf, replacePlainFile } from '../../io/files/plain-file.ts';
 import type { Disk } from '../../ports/disk.ts';
 import type { DurableRecords } from '../driver/driver-ports.ts';
 import { CoalescingWriter } from './coalescing-writer.ts';
@@ -59,6 +61,7 @@ export const fencedPeerFile = 'fenced-peer.json';
 const fencingRuleFile = 'fencing-rule.json';
 /** Limits the remembered UUIDs of the peer. A real pair has far fewer. */
 const peersMax = 32;
+const noteBytesMax = 4096;
 
 /**
  * The records that earlier daemons left.
@@ -109,9 +112,11 @@ export interface Records extends DurableRecords, StoredRecords {
 export async function openRecords(
   disk: Disk,
   nextGeneration: DurableRecords['nextGeneration'],
+  runDir?: string,
 ): Promise<Result<Records>> {
   const bootId = readBootId();
-  const reading = readRecords(bootId);
+  const note = runDir === undefined ? undefined : join(runDir, peersFile);
+  const reading = readRecords(bootId, note && plainTextOf(note, noteBytesMax));
   let next = reading.next();
   while (next.done !== true) next = reading.next(await disk.read(next.value));
   if (!next.value.ok) return next.value;
@@ -130,6 +135,14 @@ export async function openRecords(
       peers = withPeer(peers, nodeName(node), uuid, generation, incarnationId);
       return write(peersFile, peersContent(peers));
     },
+    notePeers() {
+      try {
+        if (note !== undefined) replacePlainFile(note, peersNote(peers), 0o600);
+      } catch {
+        return false;
+      }
+      return note !== undefined;
+    },
     save(name, content) {
       return write(name, recordContent(content, bootId));
     },
@@ -138,9 +151,12 @@ export async function openRecords(
 
 /**
  * Reads all records. It yields each file name and expects the file's content back, so that both the daemon and the
- * simulator's synchronous disk can drive it.
+ * simulator's synchronous disk can drive it. `note` is from the run directory, and counts if the disk is behind it.
  */
-export function* readRecords(bootId: string): Generator<string, Result<StoredRecords>, Result<Uint8Array | undefined>> {
+export function* readRecords(
+  bootId: string,
+  note = '',
+): Generator<string, Result<StoredRecords>, Result<Uint8Array | undefined>> {
   const persisted = parseRecord(peersFile, yield peersFile, parsePeers);
   if (!persisted.ok) return persisted;
   const failedStops = parseRecord(failedStopsFile, yield failedStopsFile, parseGroups);
@@ -172,7 +188,11 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   // A node that is online is safe, so a damaged record does not prevent the start either.
   const standby = parseRecord(standbyFile, yield standbyFile, parseStandby);
   // The incarnation ID is a random name of the peer's run. It tells apart two runs that have the same generation.
-  const persistedPeers = (persisted.value ?? []).map(
+  const [noted, stored] = [parsePeers(note), persisted.value ?? []];
+  const unwritten = (noted.ok ? noted.value : []).filter(({ uuid, generation }) =>
+    stored.every((peer) => peer.uuid !== uuid || peer.generation < generation),
+  );
+  const persistedPeers = [...stored, ...unwritten].map(
     ({ node, uuid, generation, life: incarnationId }): PersistedPeer => ({
       node: nodeName(node),
       uuid,
@@ -247,6 +267,9 @@ export function withPeer(
 /** In the file, the incarnation ID is named `life`. */
 export const peersContent = (peers: readonly PersistedPeer[]): Uint8Array =>
   encode(peers.map(({ incarnationId, ...peer }) => ({ ...peer, life: incarnationId })));
+
+export const peersNote = (peers: readonly PersistedPeer[]): string =>
+  new TextDecoder().decode(peersContent(peers.slice(-1)));
 
 /** Returns the file content for a record, which is the core's JSON object plus the boot ID. */
 export function recordContent(content: string, bootId: string): Uint8Array {

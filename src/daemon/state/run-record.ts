@@ -13,7 +13,7 @@ import { jsonParser, jsonValidator } from '../../core/base/json.ts';
 import { type Microseconds, usPerSecond } from '../../core/base/types.ts';
 import type { DaemonEnd, Predecessor } from '../../core/node/fencing/predecessor-state.ts';
 import { fileProblem } from '../../io/files/file-operations.ts';
-import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
+import { plainTextOf, replacePlainFile } from '../../io/files/plain-file.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
@@ -137,7 +137,7 @@ const validateCrashes = jsonValidator({
 
 /** Returns the previous daemon's record, or undefined if it is missing, damaged or from another boot. */
 function read(file: string, thisBoot: string): StoredRun | undefined {
-  const record = parseRun(textOf(file));
+  const record = parseRun(plainTextOf(file, fileBytesMax));
   if (!record.ok || record.value.bootId !== thisBoot) return undefined;
   const { beganUs, end } = record.value;
   const stored = validateCrashes(record.value['crashes']);
@@ -149,13 +149,4 @@ function read(file: string, thisBoot: string): StoredRun | undefined {
       crashes,
     };
   return end.atUs === undefined ? undefined : { beganUs, end: { kind: end.kind, atUs: end.atUs }, crashes };
-}
-
-/** A file that cannot be read counts as empty. Writing it reports the error. */
-function textOf(file: string): string {
-  try {
-    return readPlainFile(file, fileBytesMax)?.toString() ?? '';
-  } catch {
-    return '';
-  }
 }

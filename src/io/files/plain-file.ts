@@ -40,6 +40,15 @@ export function readPlainFile(path: string, limitBytes: number): Buffer | undefi
   }
 }
 
+/** A file that is missing or cannot be read counts as empty. */
+export function plainTextOf(path: string, limitBytes: number): string {
+  try {
+    return readPlainFile(path, limitBytes)?.toString() ?? '';
+  } catch {
+    return '';
+  }
+}
+
 /** Replaces the file atomically by a rename, without syncing. Throws if a directory is at the path. */
 export function replacePlainFile(path: string, text: string, mode: number): void {
   const temporary = `${path}.new`;

@@ -15,7 +15,7 @@ import type { JSONSchema } from 'json-schema-to-ts';
 import { createTranslation, translatingParser } from '../../core/base/format-names.ts';
 import { jsonValidator } from '../../core/base/json.ts';
 import type { Configured } from '../../ports/planner.ts';
-import { readPlainFile, replacePlainFile } from '../files/plain-file.ts';
+import { plainTextOf, replacePlainFile } from '../files/plain-file.ts';
 import { configuredNames } from './message-names.ts';
 import { configuredSchema } from './message-schemas.ts';
 
@@ -48,12 +48,6 @@ export function saveLastConfigured(runDir: string, configured: Configured): void
 
 /** Returns the saved configuration, or undefined if there is none that this version can read. */
 export function lastConfigured(runDir: string): Configured | undefined {
-  try {
-    // A missing file is read as `null`, which fails the validation like any other unusable content.
-    const text = readPlainFile(join(runDir, fileName), bytesMax)?.toString() ?? 'null';
-    const saved = parseSaved(text);
-    return saved.ok ? saved.value.configured : undefined;
-  } catch {
-    return undefined;
-  }
+  const saved = parseSaved(plainTextOf(join(runDir, fileName), bytesMax));
+  return saved.ok ? saved.value.configured : undefined;
 }

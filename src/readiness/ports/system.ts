@@ -1,6 +1,6 @@
 /** What the checks of ports read from the machine. */
 import { existsSync, readdirSync } from 'node:fs';
-import { readPlainFile } from '../../io/files/plain-file.ts';
+import { plainTextOf } from '../../io/files/plain-file.ts';
 import { runProgram } from '../program.ts';
 
 /** Returns nothing if the program is missing or broken. A transient failure throws, so that the last result stays. */
@@ -11,12 +11,6 @@ export async function outputOf(file: string, ...args: string[]): Promise<string>
   throw new Error(`${file} has not answered`);
 }
 
-export function textOf(path: string): string {
-  try {
-    return readPlainFile(path, 4096)?.toString().trim() ?? '';
-  } catch {
-    return '';
-  }
-}
+export const textOf = (path: string): string => plainTextOf(path, 4096).trim();
 
 export const namesIn = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);

@@ -8,24 +8,26 @@ import { isExcused } from './exceptions.ts';
 
 export function createGenerationChecker(): Checker {
   const highest = [0, 0];
+  /** The highest of the generations that a sick disk has not taken. It counts until the machine boots. */
+  const noted = [0, 0];
   return {
     stepped(world, { machine, engine }) {
       // `peer.generation` is the generation that this node currently accepts. `highest` has the highest so far, by
       // node.
       const { peer } = engine.transport;
-      if (peer === undefined || peer.heard === 'never') return;
       const node = machine.index;
+      if (machine.disk.note === undefined) noted[node] = 0;
+      if (peer === undefined || peer.heard === 'never') return;
       // A corrupted or restored disk has lost the stored generation of the peer, which excuses accepting an older one.
       if (isExcused('S16: a node that lost its record accepts an older generation', machine.disk.takeForgotPeer())) {
         world.count('older peer generation after bit rot');
-        highest[node] = 0;
+        highest[node] = noted[node] = 0;
       }
-      if (peer.generation < highest[node]!)
-        world.violate(
-          'S16',
-          `${machine.name}: accepts generation ${peer.generation} of the peer after ${highest[node]}`,
-        );
-      highest[node] = Math.max(highest[node]!, peer.generation);
+      const least = Math.max(highest[node]!, machine.version === 'present' ? noted[node]! : 0);
+      if (peer.generation < least)
+        world.violate('S16', `${machine.name}: accepts generation ${peer.generation} of the peer after ${least}`);
+      const memory = machine.disk.note?.generation === peer.generation ? noted : highest;
+      memory[node] = Math.max(memory[node]!, peer.generation);
       // The simulated disk knows the highest generation that a daemon on that machine has ever had.
       const real = machine.other.disk.generation;
       if (peer.generation > real)

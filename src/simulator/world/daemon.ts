@@ -14,6 +14,7 @@ import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { HostLease } from '../../core/lease/host-lease.ts';
 import { leaseFile } from '../../core/lease/record.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
+import { peerWriteMs } from '../../daemon/driver/effect-executor.ts';
 import type { StoredRecords } from '../../daemon/state/records.ts';
 import type { GuardianCredentials, HostHello, InventoryEntry, OperationResult } from '../../ports/agents.ts';
 import { modelOf } from '../checkers/reference-checker.ts';
@@ -410,15 +411,7 @@ export class Daemon {
         this.#afterStep.push(() => machine.daemonExited(effect.keepHost));
         return;
       case 'persistPeerGeneration':
-        return machine.disk.savePeer(effect, (ok) => {
-          if (ok)
-            this.deliver('disk', () =>
-              this.feed({
-                to: 'transport',
-                event: { type: 'peerGenerationPersisted', nowUs: machine.clock(), requestId: effect.requestId },
-              }),
-            );
-        });
+        return this.#savePeer(effect);
       case 'persist':
         return machine.disk.save(effect.name, effect.content, (ok) =>
           this.deliver('disk', () =>
@@ -445,6 +438,23 @@ export class Daemon {
       case 'rejoin':
         return this.#rejoin(effect.atLeast);
     }
+  }
+
+  #savePeer(effect: Extract<EngineEffect, { type: 'persistPeerGeneration' }>): void {
+    const { machine } = this;
+    const confirm = (type: 'peerGenerationPersisted' | 'peerGenerationNoted'): void =>
+      this.feed({ to: 'transport', event: { type, nowUs: machine.clock(), requestId: effect.requestId } });
+    let isSaved = false;
+    const note = (): void => {
+      if (isSaved || machine.version !== 'present') return;
+      machine.disk.notePeers();
+      confirm('peerGenerationNoted');
+    };
+    machine.world.schedule(peerWriteMs * 1000, () => isSaved || this.deliver('disk', note), 0);
+    machine.disk.savePeer(effect, (ok) => {
+      isSaved = ok;
+      this.deliver('disk', ok ? () => confirm('peerGenerationPersisted') : note);
+    });
   }
 
   #askWitness({ id, ...question }: Extract<EngineEffect, { type: 'askWitness' }>): void {

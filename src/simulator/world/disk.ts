@@ -12,7 +12,14 @@ import { type Result, success } from '../../core/base/result.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
 import { essentialFiles } from '../../daemon/startup/full-disk.ts';
 import { CoalescingWriter } from '../../daemon/state/coalescing-writer.ts';
-import { peersContent, peersFile, recordContent, type StoredRecords, withPeer } from '../../daemon/state/records.ts';
+import {
+  peersContent,
+  peersFile,
+  peersNote,
+  recordContent,
+  type StoredRecords,
+  withPeer,
+} from '../../daemon/state/records.ts';
 import { readDurableFile, writeDurableFile } from '../../io/files/durable-file.ts';
 import type { FileProcedure, FileStep } from '../../io/files/file-procedure.ts';
 import { beginGeneration } from '../../io/files/node-identity.ts';
@@ -40,6 +47,8 @@ export class SimDisk {
   isFull = false;
   /** The highest generation that a daemon on this machine has had. */
   generation = 0;
+  /** The copy of the peer's generation in the run directory, which a power loss erases. */
+  note: { readonly generation: number; readonly text: string } | undefined;
   /** A pending power loss, which happens after the given number of steps. */
   #pull: { steps: number; readonly pulled: () => void } | undefined;
   readonly #machine: Machine;
@@ -95,6 +104,10 @@ export class SimDisk {
     this.#write(peersFile, peersContent(this.#peers), then);
   }
 
+  notePeers(): void {
+    this.note = { generation: this.#peers.at(-1)!.generation, text: peersNote(this.#peers) };
+  }
+
   /** Writes a record together with the boot ID, because some records are valid only until the next boot. */
   save(name: string, content: string, then: (ok: boolean) => void): void {
     this.#write(name, recordContent(content, this.#bootId), then);
@@ -119,6 +132,7 @@ export class SimDisk {
     this.#waiting = [];
     this.#writes = this.#newWrites();
     this.#busy = false;
+    this.note = undefined;
     this.#model.powerLost(this.#draw);
   }
 
@@ -195,7 +209,7 @@ export class SimDisk {
 
   #readRecords(): Result<StoredRecords> | undefined {
     const { world, version } = this.#machine;
-    const reading = world.coreOf(version).readRecords(this.#bootId);
+    const reading = world.coreOf(version).readRecords(this.#bootId, this.note?.text);
     let next = reading.next();
     while (next.done !== true) {
       const name = next.value;

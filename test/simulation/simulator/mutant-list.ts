@@ -323,8 +323,22 @@ const mutantsOfRules: readonly Mutant[] = [
     file: 'src/core/transport/liveness/generation.ts',
     find: 'retryPersist(context, peer, pending);',
     replace: '',
+    test: 'test/unit/daemon/driver/driver.test.ts',
+  },
+  {
+    name: 'a node with a failed disk does not name the generation of its restarted peer',
+    file: 'src/core/transport/machine.ts',
+    find: 'state.peer.pending.isVolatile = true;',
+    replace: 'break;',
     by: 'L1',
     situation: 'a disk fails while the peer reboots',
+  },
+  {
+    name: 'a generation that is not on disk is accepted from a status that could be replayed',
+    file: 'src/core/transport/liveness/generation.ts',
+    find: 'pending.held !== packet || !namesUs',
+    replace: 'pending.held !== packet',
+    test: 'test/unit/core/transport/auth/identity.test.ts',
   },
   {
     name: 'an unmanaged group is still monitored',

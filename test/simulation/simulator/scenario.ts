@@ -154,6 +154,13 @@ const actions: Readonly<Record<string, Action>> = {
   'disk-fails': (machine) => {
     machine.disk.faults.fails = 1;
   },
+  /** A write then takes weeks. */
+  'disk-hangs': (machine) => {
+    machine.disk.faults.slowness = 1e9;
+  },
+  'disk-fills': (machine) => {
+    machine.disk.isFull = true;
+  },
   'disk-works': (machine) => {
     machine.disk.faults.fails = 0;
   },

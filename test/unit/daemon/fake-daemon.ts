@@ -267,6 +267,7 @@ function noted(ports: DriverPorts, carriedOut: EngineEffect['type'][]): DriverPo
       },
     },
     records: {
+      ...records,
       savePeerGeneration: (...record) => {
         note('persistPeerGeneration');
         return records.savePeerGeneration(...record);

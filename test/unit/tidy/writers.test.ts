@@ -47,7 +47,7 @@ const direct: Readonly<Record<string, string>> = {
     readiness/sandbox/sandbox io/process/sandbox-permit admin/procedures/rehearsal/host-steps
     admin/procedures/patch/command-unit admin/procedures/compose/containers
     daemon/contact/run-probe daemon/control/control-server daemon/control/setup-steps daemon/crm/pair-facts
-    daemon/node-interfaces daemon/pid-files daemon/reload/configuration-change daemon/state/run-record
+    daemon/node-interfaces daemon/pid-files daemon/reload/configuration-change daemon/state/records daemon/state/run-record
     io/agent-host/host-client io/agent-host/inventory-file io/agent-host/keepalive-timestamp
     io/agents/built-in/machine-tools io/agents/built-in/resident-tools io/agents/fallback-markers io/agents/unit-drop-in
     io/fencing/fence-run io/fencing/secret-arguments io/files/alert-receipt io/files/attribute-files io/files/pending-attributes io/files/plain-file

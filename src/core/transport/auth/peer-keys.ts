@@ -13,6 +13,7 @@
 import type { AuthenticationKey } from '../../config/configuration.ts';
 import { textOf } from '../codec/message.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';
+import { statusReceiverOf } from '../receiver.ts';
 import type { PeerKeyStatement, TransportPeer, TransportState } from '../state.ts';
 import { decodeKeyStatement, encodeKeyStatement, fingerprintOf } from './key-statement.ts';
 import { keyOf } from './mac.ts';
@@ -81,8 +82,8 @@ export function isSameKey(
 
 /** Returns the value of `pbkeys`. It is cached, because every keepalive needs it and fingerprints are costly. */
 export function ownKeyStatement(state: TransportState): string {
-  const { authentication, generation, options, peer } = state;
-  const receiverGeneration = peer?.accepted ? peer.generation : 0;
+  const { authentication, generation, options } = state;
+  const receiverGeneration = statusReceiverOf(state).generation;
   const statement = state.ownKeyStatement;
   if (
     statement?.authentication === authentication &&

@@ -2,7 +2,7 @@
  * Decides which incarnation of the peer is accepted, for receive.ts. An incarnation is one run of the peer's daemon,
  * and its generation is a number that grows with each. A higher generation is accepted only from a status, and only
  * after it has been written to disk, so that this node rejects older packets even after a restart: safety rule S16 (no
- * replay).
+ * replay). If the disk hangs or fails, a status that names this incarnation suffices, since no later one accepts it.
  *
  * A status is a keepalive message. The incarnation ID is a random name that tells apart two runs with the same
  * generation, for example on cloned machines. `refuse` counts and logs a rejected packet. `noteStaleIncarnation`
@@ -25,8 +25,15 @@ export function isCurrentIncarnation(context: StepContext, peer: TransportPeer, 
   if (isOldGeneration(context, packet)) {
     refuse(context, 'stale-generation', packet.link);
     noteStaleIncarnation(context, peer, packet);
-  } else holdNewGeneration(context, peer, packet);
-  return false;
+    return false;
+  }
+  holdNewGeneration(context, peer, packet);
+  const { pending } = peer;
+  const namesUs = packet.forPairbeat?.acceptedGeneration === context.state.generation;
+  if (pending?.isVolatile !== true || pending.held !== packet || !namesUs) return false;
+  // The earlier statuses are not requested again, because those that name no incarnation could be replayed later.
+  pending.refused = undefined;
+  return acceptPersistedGeneration(context, peer, pending.requestId) !== undefined;
 }
 
 /**
@@ -142,7 +149,7 @@ function requestPersist(context: StepContext, peer: TransportPeer, pending: Pend
   });
 }
 
-/** Accepts the pending generation, which is now on disk. Returns its held status, which the caller processes. */
+/** Accepts the pending generation, which is now stored. Returns its held status, which the caller processes. */
 export function acceptPersistedGeneration(
   context: StepContext,
   peer: TransportPeer,

@@ -15,6 +15,7 @@ import { encodeHead } from '../auth/packet.ts';
 import { ownKeyStatement } from '../auth/peer-keys.ts';
 import type { Field, Message } from '../codec/message.ts';
 import { netstringBytes } from '../codec/netstring.ts';
+import { type Receiver, receiverOf, statusReceiverOf } from '../receiver.ts';
 import type { KeepaliveHead, PeerVisibility, TransportState } from '../state.ts';
 import { incarnationField } from './guardian-report.ts';
 import { refusalFields } from './stale-incarnation.ts';
@@ -23,11 +24,12 @@ export function keepaliveHead(state: TransportState): KeepaliveHead {
   const { advertised, options, generation } = state;
   const keys = ownKeyStatement(state);
   // This text serves only to detect changes. It includes the refusal fields, so that they too rebuild the head.
-  const incarnationIds = `${incarnationIdsOf(state)}${refusalFields(state).map(({ value }) => ` ${value}`)}`;
+  const receiver = statusReceiverOf(state);
+  const incarnationIds = `${receiver.incarnationId}${refusalFields(state).map(({ value }) => ` ${value}`)}`;
   const from = {
     advertised,
     options,
-    accepted: acceptedGenerationOf(state),
+    accepted: receiver.generation,
     seen: visibilityOf(state),
     keys,
     generation,
@@ -58,7 +60,7 @@ export function keepaliveFields(state: TransportState, extra: readonly Field[]):
     { name: 'dt', value: deadtimeMs.toString(16) },
     { name: 'protocol', value: '1' },
     ...withoutStamped(extra).filter(({ name }) => !statusNames.has(name)),
-    ...pairbeatFields(state),
+    ...pairbeatFields(state, statusReceiverOf(state)),
     { name: 'pbkeys', value: ownKeyStatement(state) },
     incarnationField(state),
     ...refusalFields(state),
@@ -74,13 +76,13 @@ export function senderFields({ options, localUuid }: TransportState): Field[] {
 }
 
 /** Returns the fields that Heartbeat 3 ignores and a Pairbeat peer needs. See docs/internals/wire-protocol.md. */
-export function pairbeatFields(state: TransportState): Field[] {
+export function pairbeatFields(state: TransportState, receiver: Receiver = receiverOf(state)): Field[] {
   const { capabilities } = state.options;
   const fields: Field[] = [{ name: 'pbver', value: '1' }];
   if (capabilities.length > 0) fields.push({ name: 'pbcaps', value: capabilities.join(',') });
   fields.push(
-    { name: 'pbto', value: acceptedGenerationOf(state).toString(16) },
-    { name: 'pblife', value: incarnationIdsOf(state) },
+    { name: 'pbto', value: receiver.generation.toString(16) },
+    { name: 'pblife', value: `${state.incarnationId} ${receiver.incarnationId || '0'}` },
     { name: 'pbsees', value: visibilityOf(state) },
   );
   return fields;
@@ -109,15 +111,6 @@ function hasSameInputs(left: KeepaliveHead['from'], right: KeepaliveHead['from']
     left.incarnationIds === right.incarnationIds
   );
 }
-
-/**
- * Returns `pblife`: our incarnation ID and the accepted one of the peer. A generation alone may be reused after a
- * restore or on a clone.
- */
-const incarnationIdsOf = ({ incarnationId, peer }: TransportState): string =>
-  `${incarnationId} ${(peer?.accepted && peer.incarnationId) || '0'}`;
-
-const acceptedGenerationOf = ({ peer }: TransportState): number => (peer?.accepted ? peer.generation : 0);
 
 function visibilityOf({ peer }: TransportState): PeerVisibility {
   if (peer === undefined || peer.heard === 'never') return 'init';

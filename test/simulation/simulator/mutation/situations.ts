@@ -73,8 +73,7 @@ export const situations = {
   },
   'a link stays one-way': { script: 'at 1s cut node1>node2; until 25s' },
   'a disk fails while the peer reboots': {
-    script: `at 1s node2 off; at 1.5s node1 disk-fails; at 2s node2 on; at 3s node1 disk-works
-      at 8s node1 has-recovered; until 8s`,
+    script: `at 1s node2 off; at 1.5s node1 disk-fails; at 2s node2 on; at 8s node1 has-recovered; until 8s`,
   },
   'a node with an unmanaged group goes to standby': {
     script: `${web}; group mail node1 service; at 1s node1 unmanage web; at 1.1s node1 standby all; until 2s`,

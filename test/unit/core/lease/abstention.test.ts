@@ -45,7 +45,7 @@ it('seizes a ceded vote only when that is on disk, and returns it only when the 
   const isKeptAfterRecall = () => {
     readCession(step, message);
     state.disk.stored = state.record;
-    return mayHoldCession(state);
+    return mayHoldCession(step);
   };
   expect(ask()).toBe('claim');
   readAnswer(step, 1, { ok: true, holder: 'peer' });

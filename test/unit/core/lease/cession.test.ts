@@ -41,7 +41,8 @@ function read(received: Partial<LeaseMessage>, ...changes: Change[]) {
 }
 
 it('offers a vote only if memory and disk agree, and may hold one if either says so', () => {
-  const { state } = situation(offered, holdsCession);
+  const step = situation(offered, holdsCession);
+  const { state } = step;
   const states = [
     state,
     { ...state, record: emptyRecord },
@@ -49,7 +50,22 @@ it('offers a vote only if memory and disk agree, and may hold one if either says
     situation(ceded).state,
   ];
   expect(states.map(isOffering)).toEqual([true, false, false, false]);
-  expect(states.map(mayHoldCession)).toEqual([true, true, true, false]);
+  expect(states.map((one) => mayHoldCession({ ...step, state: one }))).toEqual([true, true, true, false]);
+});
+
+it('returns the vote of a restarted peer without the disk, unless that peer has ceded it again', () => {
+  const step = situation(holdsCession);
+  const { peerGeneration } = step.facts;
+  const earlier = { record: { holdsCession: true, cededBy: peerGeneration - 1 } };
+  expect(read({ flags: ['cedes'] }).cededBy).toBe(peerGeneration);
+  expect(read({ flags: ['cedes'] }, earlier).cededBy).toBe(peerGeneration - 1);
+  expect(read({ flags: ['cedes', 'noWitness'] }, earlier).cededBy).toBe(peerGeneration);
+  step.state.record = emptyRecord;
+  const mayHold = [peerGeneration, peerGeneration - 1].map((cededBy) => {
+    step.state.disk.stored = { ...emptyRecord, holdsCession: true, cededBy };
+    return mayHoldCession(step);
+  });
+  expect(mayHold).toEqual([true, false]);
 });
 
 it('cedes once when it leaves, after its resources have stopped, to a peer that stays', () => {
@@ -95,7 +111,7 @@ it('can cede until the peer has the only vote', () => {
 
 it("does not return the peer's vote while it is seizing it at the witness", () => {
   const seizing: Change = { record: { isSeizing: true } };
-  expect(mayHoldCession(situation(seizing).state)).toBe(true);
+  expect(mayHoldCession(situation(seizing))).toBe(true);
   expect(read({}, holdsCession, seizing).holdsCession).toBe(true);
 });
 

@@ -265,6 +265,15 @@ describe('the disk', () => {
     expect([...daemon.engine.node.alarms.keys()]).toEqual([]);
   });
 
+  it.each([
+    ['hangs', () => new Promise<Result<void>>(() => {})],
+    ['fails', async () => failure('disk-failed', { file: 'peers.json' })],
+  ])('that %s does not shut out a peer whose generation is noted for this boot', async (_, savePeerGeneration) => {
+    const [node1] = await pair({ node1: { records: { savePeerGeneration, notePeers: () => true } } });
+    await pass(1000);
+    expect(codes(node1)).toContain('peer-heard');
+  });
+
   it("that fails to write the peer's generation leaves the peer unaccepted, and is retried", async () => {
     let asked = 0;
     const savePeerGeneration = async (): Promise<Result<void>> => {

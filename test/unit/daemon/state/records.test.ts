@@ -1,18 +1,19 @@
-import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { readFileSync, rmSync } from 'node:fs';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Result, success } from '../../../../src/core/base/result.ts';
 import { nodeName } from '../../../../src/core/base/types.ts';
 import { openRecords, type Records } from '../../../../src/daemon/state/records.ts';
 import type { Disk } from '../../../../src/ports/disk.ts';
 import { createFakeDisk, type FakeDisk } from '../../../support/fakes/fake-disk.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const directory = '/var/lib/heartbeat';
 const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
 const nextGeneration = async (): Promise<Result<number>> => success(101);
 const uuid = (number: number): string => number.toString(16).padStart(32, '0');
 
-async function opened(disk: Disk): Promise<Records> {
-  const records = await openRecords(disk, nextGeneration);
+async function opened(disk: Disk, runDir?: string): Promise<Records> {
+  const records = await openRecords(disk, nextGeneration, runDir);
   if (!records.ok) throw new Error(records.problem.code);
   return records.value;
 }
@@ -35,6 +36,21 @@ describe('records', () => {
       splitGroups: [],
     });
     expect(await records.nextGeneration()).toEqual(success(101));
+  });
+
+  it("have the peer's generation from the run directory while the disk is behind it", async () => {
+    const runDir = temporaryDirectory();
+    onTestFinished(() => rmSync(runDir, { recursive: true }));
+    const disk = createFakeDisk().disk(directory);
+    await (await opened(disk)).savePeerGeneration('node2', uuid(2), 7);
+    const sick = await opened({ ...disk, write: () => new Promise(() => {}) }, runDir);
+    void sick.savePeerGeneration('node2', uuid(2), 8, 'abcd0123');
+    expect(sick.notePeers?.()).toBe(true);
+    const next = await opened(disk, runDir);
+    expect(next.persistedPeers.at(-1)).toMatchObject({ generation: 8, incarnationId: 'abcd0123' });
+    await next.savePeerGeneration('node2', uuid(2), 9);
+    expect((await opened(disk, runDir)).persistedPeers).toMatchObject([{ generation: 9 }]);
+    expect((await opened(disk, `${runDir}/missing`)).notePeers?.()).toBe(false);
   });
 
   it('are read by the next daemon, even after a power loss', async () => {

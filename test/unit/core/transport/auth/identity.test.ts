@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { nodeName } from '../../../../../src/core/base/types.ts';
 import { encodePacket } from '../../../../../src/core/transport/auth/packet.ts';
 import type { Field, Message } from '../../../../../src/core/transport/codec/message.ts';
+import { keepaliveFields, pairbeatFields } from '../../../../../src/core/transport/liveness/keepalive-head.ts';
 import { step, transportView } from '../../../../../src/core/transport/machine.ts';
 import { agreeOnDeadtime, digestOf, linkA, ms, nodeEvents, Pair, started, uuids } from '../harness.ts';
 import { hashes, keys } from '../support.ts';
@@ -225,6 +226,20 @@ describe('freshness', () => {
     ]);
     expect(nodeEvents(receive(state, status({ t: 'resource', seq: '3' })))).toEqual([]);
     expect(transportView(state).counters).toMatchObject({ unconfirmed: 1, 'stale-incarnation': 1 });
+  });
+
+  it('takes a generation that is not on disk only from a status that no later incarnation would accept', () => {
+    const state = started('node1');
+    const named = () => keepaliveFields(state, []).find(({ name }) => name === 'pbto')?.value;
+    receive(state, pairbeat('0'));
+    expect(named()).toBe('0');
+    step(state, { type: 'peerGenerationNoted', nowUs: ms(1002), requestId: 1 });
+    expect([named(), pairbeatFields(state).find(({ name }) => name === 'pbto')?.value]).toEqual(['64', '0']);
+    expect(nodeEvents(receive(state, pairbeat('0', { seq: '2' })))).toEqual([]);
+    expect(nodeEvents(receive(state, status({ seq: '3' })))).toEqual([]);
+    expect(nodeEvents(receive(state, pairbeat('64', { seq: '5' })))[0]).toMatchObject({ type: 'peerHeard' });
+    expect(nodeEvents(receive(state, pairbeat('0', { seq: '4' })))).toEqual([]);
+    expect(transportView(state).counters.accepted).toBe(1);
   });
 
   it('requires confirmation if the generation was known before this process', () => {
