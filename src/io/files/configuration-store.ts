@@ -30,7 +30,9 @@ import type {
 import { createStore, dueUs, stepStore } from '../../core/cib/store/store.ts';
 import type { Digest, Sha256, VersionFile } from '../../core/cib/store/version-file.ts';
 import type { PlainFiles } from '../../ports/plain-files.ts';
+import { withinMs } from '../system/within.ts';
 
+const writeMs = 15_000;
 export const nodeSha256: Sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
 
 export interface StoreHooks {
@@ -97,6 +99,7 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
   const { state, effects } = createStore(options, loaded);
   const answers = new Map<number, (result: Result<Committed>) => void>();
   let lastId = 0;
+  let writing: Promise<Result<void>> | undefined;
 
   const handle = (event: StoreEvent): void => {
     performEffects(stepStore(state, event, hooks.nowUs()));
@@ -107,10 +110,10 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
     for (const effect of list) {
       switch (effect.type) {
         case 'replace':
-          void afterWriting(effect.id, files.replace(effect.name, effect.bytes));
+          void afterWriting(effect.id, () => files.replace(effect.name, effect.bytes));
           break;
         case 'remove':
-          void afterWriting(effect.id, files.remove(effect.name));
+          void afterWriting(effect.id, () => files.remove(effect.name));
           break;
         case 'read':
           void afterReading(effect.digest, files.read(effect.name, fileBytesMax));
@@ -133,8 +136,14 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
     }
   }
 
-  async function afterWriting(id: number, written: Promise<Result<void>>): Promise<void> {
-    handle({ type: 'written', id, result: await written });
+  /** A hung write counts as failed, so that the store goes on from memory. So does every other one until it has ended. */
+  async function afterWriting(id: number, write: () => Promise<Result<void>>): Promise<void> {
+    const unchanged = writing !== undefined;
+    writing ??= write().finally(() => {
+      writing = undefined;
+    });
+    const result = await (unchanged ? undefined : withinMs(writeMs, writing));
+    handle({ type: 'written', id, result: result ?? failure('disk-failed', { error: 'a write hangs', unchanged }) });
   }
 
   async function afterReading(digest: Digest, read: Promise<Result<Uint8Array | undefined>>): Promise<void> {

@@ -1,8 +1,9 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Problem } from '../../../../src/core/base/result.ts';
 import type { StoreMessage } from '../../../../src/core/cib/store/messages.ts';
+import { activeDigest } from '../../../../src/core/cib/store/state.ts';
 import {
   type ConfigurationStore,
   openConfigurationStore,
@@ -16,6 +17,7 @@ const asker = { who: 'root', when: 'now', tool: 'crm' };
 describe('the configuration store on a real disk', () => {
   const directories: string[] = [];
   afterEach(async () => {
+    vi.useRealTimers();
     for (const directory of directories.splice(0)) await rm(directory, { recursive: true });
   });
 
@@ -91,6 +93,52 @@ describe('the configuration store on a real disk', () => {
     }
     expect(await answer).toMatchObject({ ok: true, value: { where: 'both' } });
     expect(alpha.state.current?.bytes).toEqual(beta.state.current?.bytes);
+  });
+
+  it('uses each version of the peer while a write hangs, and stores the last one afterwards', async () => {
+    let endHang = (): void => {};
+    const hang = new Promise<void>((resolve) => {
+      endHang = resolve;
+    });
+    const files = createPlainFiles(await place());
+    const replace = vi.fn<typeof files.replace>((name, bytes) => hang.then(() => files.replace(name, bytes)));
+    const sent: (() => void)[] = [];
+    const alpha = await opened(await place(), {
+      send: (message) => sent.push(() => beta.handle({ type: 'message', message })),
+    });
+    const send = (message: StoreMessage): unknown => sent.push(() => alpha.handle({ type: 'message', message }));
+    let nowUs = 0;
+    const sick = { ...hooks(), send, nowUs: () => nowUs };
+    const result = await openConfigurationStore({ ...files, replace }, { node: 'beta', parity: 1 }, sick);
+    if (!result.ok) throw new Error(result.problem.code);
+    const beta = result.value;
+    const deliverUntil = async (isDone: () => boolean): Promise<void> => {
+      while (!isDone()) {
+        for (const deliver of sent.splice(0)) deliver();
+        await new Promise(setImmediate);
+      }
+    };
+    await alpha.commit({ document: cib('<a/>'), parent: '', ...asker });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    alpha.handle({ type: 'peer', isMember: true, isLocalCoordinator: true });
+    beta.handle({ type: 'peer', isMember: true, isLocalCoordinator: false });
+    await deliverUntil(() => replace.mock.calls.length > 0);
+    await vi.advanceTimersByTimeAsync(15_000);
+    expect(activeDigest(beta.state)).toBe(activeDigest(alpha.state));
+
+    const first = activeDigest(alpha.state);
+    const second = alpha.commit({ document: cib('<b/>'), parent: first, ...asker });
+    await deliverUntil(() => activeDigest(beta.state) !== first && sent.length === 0);
+    expect(await second).toMatchObject({ ok: true, value: { where: 'here', digest: activeDigest(beta.state) } });
+    expect(replace).toHaveBeenCalledTimes(1);
+
+    endHang();
+    await replace.mock.results[0]!.value;
+    await new Promise(setImmediate);
+    nowUs = beta.dueUs() + 60_000_000;
+    beta.handle({ type: 'tick' });
+    await deliverUntil(() => beta.state.job === undefined);
+    expect(beta.state.current?.bytes).toEqual(alpha.state.current?.bytes);
   });
 });
 
