@@ -60,14 +60,14 @@ export const filesCheck: Check = {
 function checkPaths(context: CheckContext, paths: readonly string[]): CheckResult {
   const { self, peer, directories, fromPeer, isRequested } = context;
   const { agreed, unloaded, trial } = records.readState(directories);
-  // The next copy ends a mark whose cause is over.
+  // A mark whose cause is over makes a copy due at once, which ends the mark.
   const isMarked = markCondition(directories, paths) === undefined && readMarks(directories).length > 0;
-  const troubles = records.readTroubles(directories);
+  const troubles = records.readTroubles(directories).filter(({ text }) => !(isMarked && text.includes('ENOSPC')));
   const journal = statSync(records.journalFile(directories), { throwIfNoEntry: false });
   const stamps = paths.map((path) => stampOf(path).stamp);
   const own: ForPeer = {
     paths,
-    stamp: digestOf(stamps.join()),
+    stamp: digestOf(`${stamps}${isMarked || ''}`),
     agreed: digestOf(`${paths.map((path) => agreed[path]?.id).sort()}`),
     trouble: digestOf(JSON.stringify(troubles)),
     isSettled:
@@ -88,7 +88,9 @@ function checkPaths(context: CheckContext, paths: readonly string[]): CheckResul
   const isUnexplained = lacking.length > 0 || (isOpen && theirs !== undefined && troubles.length === 0);
   const openSince = isUnexplained ? since || String(now) : '';
   const openSeconds = openSince === '' ? 0 : now - Number(openSince);
-  const findings = troubles.filter(({ nodes }) => nodes.includes(self)).map(findingOf);
+  // Several steps of one copy can fail for the same reason.
+  const byText = new Map(troubles.filter(({ nodes }) => nodes.includes(self)).map((one) => [one.text, one]));
+  const findings = [...byText.values()].map(findingOf);
   if (journal !== undefined && Date.now() - journal.mtimeMs > journalMsMax)
     findings.push(
       warning(

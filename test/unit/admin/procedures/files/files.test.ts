@@ -17,6 +17,7 @@ import { withWholeFiles } from '../../../../../src/admin/procedures/files/store.
 import { troubleOf } from '../../../../../src/admin/procedures/files/sync.ts';
 import { byName, changesBetween, keptLimits } from '../../../../../src/core/kept-files/entries.ts';
 import { refusalOf } from '../../../../../src/core/kept-files/refusals.ts';
+import { setMark } from '../../../../../src/io/kept-files/marks.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
 import { readSets, readTroubles, troubleFile } from '../../../../../src/io/kept-files/records.ts';
 import { TreeWriter } from '../../../../../src/io/kept-files/write-tree.ts';
@@ -610,6 +611,17 @@ describe('the readiness check', () => {
     expect((await check('node1', { fromPeer: '', memory: `inputs 0 ${uptime() - 45}` })).findings).toMatchObject([
       { text: expect.stringContaining('node2 refuses') },
     ]);
+  });
+
+  it('reports a full disk once, and copies again as soon as it has room', async () => {
+    await hosts.add();
+    const problem = { code: 'kept-files-failed', fields: { node: 'node1', reason: 'ENOSPC: no space left on device' } };
+    const trouble = troubleOf({ paths: [], problem }, ['node1', 'node2']);
+    writeFileSync(troubleFile(hosts.context('node1')), JSON.stringify([trouble, trouble]));
+    const { findings, memory } = await check('node1');
+    expect(findings).toMatchObject([{ text: trouble.text }]);
+    setMark(hosts.context('node1'), 'full');
+    expect(await check('node1', { memory })).toMatchObject({ findings: [], asksForCopy: true });
   });
 
   it('has the output of a test in a field of its own, also in the trouble from release 1.2.0', async () => {
