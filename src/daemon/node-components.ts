@@ -343,8 +343,6 @@ export class NodeComponents {
       channel,
       disk: createDurableFiles(parts.directories.stateDir),
       programs: servicePrograms(parts.host, parts.directories.runDir),
-      model: () => this.status().cluster,
-      setChecks: (checks) => this.checks.setBuiltIn(checks),
     });
     this.timerRuns = new TimerRuns({
       node: () => parts.engine.node,
@@ -442,10 +440,12 @@ export class NodeComponents {
     const { host, clock, configuration, log } = this.#parts;
     const handlers: AgentHostHandlers = {
       ...this.hostEvents.handlers,
-      result: (result, isFollowed) =>
+      result: (result, isFollowed) => {
+        this.requests.monitor.afterResult(result.id);
         this.#copyAfterStop.afterResult(result, (wasDelayed) =>
-          this.hostEvents.handlers.result(this.requests.monitor.amend(result), isFollowed && !wasDelayed),
-        ),
+          this.hostEvents.handlers.result(result, isFollowed && !wasDelayed),
+        );
+      },
       ready: (hello) => {
         this.hostPid = hello.hostPid;
         this.hostEvents.handlers.ready(hello);

@@ -8,12 +8,44 @@ export const sickHostMessages = {
     advice: 'See the kernel log there, and repair or reboot the host. {setting}.',
     values: {
       setting: {
-        on: 'A service that is affected moves as soon as a healthy peer can run all services',
+        on: 'A service that is affected moves if a healthy peer can run it',
         off: 'Nothing moves for this reason until you run "pairbeat health-failover"',
       },
     },
   },
   'host-recovered': { what: '{node} passes the probes of its disks, systemd and memory again.' },
+  'recovery-decided': {
+    what: 'The cluster {action} {group}, because {cause}.',
+    meaning: '{reason}',
+    values: {
+      action: { restart: 'restarts', move: 'moves', fence: 'fences the host to recover', wait: 'cannot yet move' },
+      reason: {
+        'may-help': 'If that does not help, the service moves.',
+        'better-host': 'The other node can run it.',
+        'cannot-stop': 'No stop would work on that host.',
+        'stop-overdue': 'The stops on that host have taken too long.',
+        'moved-too-often': 'Faults have moved it too often. "pairbeat status" shows when the wait ends.',
+      },
+    },
+  },
+  'recovery-waits': {
+    what: '{group} moves in {minutes} min at the earliest, although {cause}.',
+    meaning: 'Faults have moved it {count} times, so this one probably follows it from host to host.',
+    advice: 'Find the cause on both hosts. To move it now, run "pairbeat cleanup {group}" on {node}.',
+  },
+  'recovery-left': {
+    what: '{group} was moved away from {node}, because {cause}.',
+    meaning: 'It returns only if the other node fails.',
+    advice: 'Repair it on {node}, and run "pairbeat cleanup {group}".',
+  },
+  'recovery-paused': {
+    what: 'Faults have moved {group} {count} times. For {minutes} min, only a lost node or a command moves it again.',
+    advice: 'If the cause is repaired, "pairbeat cleanup {group}" ends that wait.',
+  },
+  'recovery-held': {
+    what: 'No service returns to {node} until that host has been well for 45 s.',
+    advice: '"pairbeat cleanup" ends that wait.',
+  },
   'fencing-sick-peer': {
     what: '{peer} is too sick to stop its resources, and this node can run them.',
     meaning: 'They start here once a device has confirmed that it is off.',

@@ -10,10 +10,11 @@
  */
 
 import { writesSharedData } from '../core/agent-kit/traits.ts';
+import { derived } from '../core/base/derived.ts';
 import { compareText } from '../core/base/types.ts';
 import { isForScheduler } from '../core/cib/limits/expanded-size.ts';
 import type { Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
-import { parseDurationMs } from '../core/cib/values.ts';
+import { infinity, parseDurationMs } from '../core/cib/values.ts';
 import type { CrmResource } from '../core/config/crm-configuration.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import type { ClusterState, Environment } from '../core/scheduler/model.ts';
@@ -163,7 +164,9 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   const within = id === primitive.id ? parents : [primitive.id, ...parents];
   const failureTimeoutMs = parseDurationMs(meta.get('failure-timeout')) || undefined;
   const skipsProbe = forbidsDiscovery(cluster, id, node.name);
+  const [movedTo] = [id, ...within].flatMap((name) => movesIn(cluster).get(name) ?? []);
   const common = {
+    ...(movedTo === undefined ? {} : { movedTo }),
     agent: agentText(agent),
     call,
     ...(within.length === 0 ? {} : { within }),
@@ -201,6 +204,16 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
     ...promotedTimes,
   });
 }
+
+/** Maps each resource that `crm resource move` has moved to its node. */
+const movesIn = derived(({ locations }: ClusterState): ReadonlyMap<string, string> => {
+  const moves = locations.filter(({ id }) => id.startsWith('cli-prefer-'));
+  return new Map(
+    moves.flatMap(({ resource, scores }) =>
+      [...scores].filter(([, score]) => score === infinity).map(([node]) => [resource.id, node.name]),
+    ),
+  );
+});
 
 /**
  * Returns whether a location of the resource, its group or its clone forbids probes on the node: one with

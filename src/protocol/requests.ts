@@ -44,8 +44,7 @@ export type ClientJob =
   | { readonly kind: 'ports' | 'propose' }
   /** `examined` asks for the health of these resources. Release 1.2 ignores it, but would not answer a new kind. */
   | { readonly kind: 'list'; readonly examined?: readonly string[] }
-  | { readonly kind: 'send'; readonly request: AddressedRequest }
-  | { readonly kind: 'cleanup'; readonly name?: string };
+  | { readonly kind: 'send'; readonly request: AddressedRequest };
 
 export interface AskAsClient {
   /** The default is this node. */
@@ -83,13 +82,12 @@ export const awaitedSchema = { type: 'array', maxItems: 32, items: text } as con
 export const clientJobSchema = {
   type: 'object',
   properties: {
-    kind: { enum: ['list', 'ports', 'propose', 'send', 'cleanup'] },
-    name: { type: 'string' },
+    kind: { enum: ['list', 'ports', 'propose', 'send'] },
     examined: { type: 'array', items: { type: 'string' } },
     request: { type: 'object', properties: { ...request, address: text }, required: ['address', 'url', 'accepts'] },
   },
   required: ['kind'],
-  anyOf: [{ required: ['request'] }, { properties: { kind: { enum: ['list', 'ports', 'propose', 'cleanup'] } } }],
+  anyOf: [{ required: ['request'] }, { properties: { kind: { enum: ['list', 'ports', 'propose'] } } }],
 } as const;
 
 export interface SurveyOrder {

@@ -116,6 +116,8 @@ export interface StatusReport {
     readonly resourceTexts: readonly (readonly [string, string])[];
   };
   readonly rehearsal?: RehearsalStatus;
+  /** Sentences about moves that would have to wait, although nothing fails now. */
+  readonly recoveryNotes?: readonly string[];
   readonly upgrade?: UpgradeStatus;
 }
 

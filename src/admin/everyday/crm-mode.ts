@@ -149,15 +149,19 @@ async function move(
   arrive: () => Promise<Result<ClusterModel>>,
 ): Promise<Result<ClusterModel>> {
   const change = temporaryChange(pair.source);
+  const withoutMoves = (cib: Cib, moved: readonly Unit[]): Cib =>
+    moved.reduce((rest, unit) => withoutMove(rest, requestFor(unit, to)), cib);
   try {
-    const begun = await commit(pair, (cib) => success(preferring(cib, units, to)), change.begin);
+    // Only a new constraint ends a hold of the arbiter, so one that an earlier move has left goes first.
+    const cleared = await commit(pair, (cib) => success(withoutMoves(cib, units)));
+    const begun = cleared.ok ? await commit(pair, (cib) => success(preferring(cib, units, to)), change.begin) : cleared;
     if (!begun.ok) return begun;
     change.noteBegun(await pair.source.read());
     const arrived = await arrive();
     let held: readonly Unit[] = [];
     const end = (cib: Cib, reading: CibReading): Result<Cib> => {
       const own = units.filter(({ name }) => !change.isOverruled(reading, moveConstraintId(name)));
-      const free = own.reduce((rest, unit) => withoutMove(rest, requestFor(unit, to)), cib);
+      const free = withoutMoves(cib, own);
       if (!arrived.ok) return success(withEarlierMoves(free, pair.first.cib, own));
       const final = holding(free, own, to);
       held = final.held;

@@ -2,7 +2,7 @@
 import { removeById } from '../../core/cib/edit.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import { moveConstraintId, type PlacementRequest, withPreference } from '../placement.ts';
-import { previewCluster } from '../preview/preview.ts';
+import { previewMove } from '../preview/preview.ts';
 import { clusterStateOf, locationsOf } from '../resource-locations.ts';
 import { withMembers } from '../resource-options.ts';
 import { withoutInstanceNumber } from '../resources.ts';
@@ -10,7 +10,7 @@ import type { Unit } from './units.ts';
 
 /** Returns the units that would not serve as they do now: on `node`, or without one, anywhere. */
 export function wouldBeAbsent(cib: Cib, units: readonly Unit[], node?: string): readonly Unit[] {
-  const preview = previewCluster(cib);
+  const preview = previewMove(cib);
   const after = preview.ok ? clusterStateOf(preview.value.simulation.applied.cib) : undefined;
   if (after === undefined) return units;
   return units.filter((unit) =>

@@ -7,6 +7,7 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import { checkLimits, fileLimits } from '../../core/cib/limits/limits.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import { cibToTree } from '../../core/cib/xml.ts';
+import { holdAttribute } from '../../core/scheduler/cluster-state/checks.ts';
 import type { ActionEntry } from '../../core/scheduler/report/report.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
@@ -53,6 +54,18 @@ export function previewCluster(cib: Cib, { injections = [], failures = [] }: Pre
     if (error instanceof RangeError) return failure('simulate-too-entangled', {});
     throw error;
   }
+}
+
+/** Previews an administrator's move, which does not wait for a hold of the arbiter. */
+export function previewMove(cib: Cib): Result<Preview> {
+  const nodes = cib.status.nodes.map((node) => ({
+    ...node,
+    transientAttributes: node.transientAttributes.map((set) => ({
+      ...set,
+      pairs: set.pairs.filter(({ name }) => !name?.startsWith(holdAttribute(''))),
+    })),
+  }));
+  return previewCluster({ ...cib, status: { ...cib.status, nodes } });
 }
 
 /** The work that is left before a cluster has settled. */

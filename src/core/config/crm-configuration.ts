@@ -67,6 +67,8 @@ export interface CrmResource {
   readonly stopsBothCopies?: true;
   /** Present if `requires` is set to anything but `unfencing`, so that the resource does not wait for the unfencing. */
   readonly skipsUnfencing?: true;
+  /** The node that `crm resource move` has chosen for it, its group or its clone. */
+  readonly movedTo?: string;
   /** The age at which a failure expires. If absent, a failure counts until a cleanup. */
   readonly failureTimeoutMs?: number;
 }

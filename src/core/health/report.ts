@@ -1,6 +1,6 @@
 /**
- * Defines the private node attributes in which a node publishes the health of its host (docs/reference/sick-hosts.md).
- * An earlier release stores them and draws no conclusion.
+ * Defines the private node attributes in which a node publishes the health of its host and of its services. The arbiter
+ * (node/recovery) decides from them.
  */
 import { type JsonParser, jsonParser } from '../base/json.ts';
 
@@ -13,11 +13,35 @@ export const volumesAttribute: string = '#host-volumes';
 /** The `Relief` on which this node has decided for its sick peer. */
 export const reliefAttribute: string = '#host-relief';
 
-/**
- * `move fence`: the stops are overdue. `keep`: the peer was fenced, and has forgotten its sickness. A sick node publishes
- * `stay` if its sickness came with the services.
- */
-export type Relief = 'move' | 'fence' | 'move fence' | 'keep' | 'stay';
+/** The moves that faults have caused (node/recovery/ledger.ts). */
+export const ledgerAttribute: string = '#host-ledger';
+/** Keepalives carry it until the peer has the two attributes above, so that a node which joins moves nothing back before. */
+export const awaitedAttribute: string = 'pairbeat-holds-follow';
+/** A `Fitness` as JSON. */
+export const fitnessAttribute: string = '#host-fitness';
+const complaintPrefix = 'pairbeat-complaint-';
+/** A `ServiceComplaint` as JSON. `instance` is the name that the agent receives in `OCF_RESOURCE_INSTANCE`. */
+export const complaintAttribute = (instance: string): string => `${complaintPrefix}${instance}`;
+
+/** `move fence`: the stops are overdue. `keep`: the peer was sick, which a reboot has made it forget. */
+export type Relief = 'move' | 'fence' | 'move fence' | 'keep';
+
+/** A resource runs, but does not serve its clients. */
+export interface ServiceComplaint {
+  /** A clause, such as "the request fails". */
+  readonly cause: string;
+  /** When a restart may help. `later`: it has failed again straight after one. */
+  readonly restart: 'now' | 'later' | 'never';
+}
+
+/** What a node's status shows to be possible while there is a complaint. Each list has keys of groups. */
+export interface Fitness {
+  /** Clients would get these back if this node took over from its sick peer. */
+  readonly rescues: readonly string[];
+  /** A restart of these own groups, or a move, would not leave them stopped. */
+  readonly restarts: readonly string[];
+  readonly moves: readonly string[];
+}
 
 /** Most serious first. `deadUnit` is a silent systemd beside a unit that has no process left. */
 export const symptomKinds = ['failedDisk', 'hungDisk', 'memory', 'processes', 'deadUnit', 'systemd'] as const;
@@ -53,6 +77,42 @@ export function sicknessOf(attributes: HostAttributes): Sickness | undefined {
 
 export const isHealthFailoverOn = (attributes: HostAttributes): boolean =>
   attributes.get(settingAttribute)?.split(' ')[1] === 'on';
+
+/** Returns the symptom for which a host should give way. Both nodes must have the setting, so neither is outdated. */
+export function actionableSymptom(host: HostAttributes, other: HostAttributes): Symptom | undefined {
+  const sickness = sicknessOf(host);
+  if (sickness?.stage !== 'sick' || !isHealthFailoverOn(host) || !isHealthFailoverOn(other)) return undefined;
+  return sicknessOf(other)?.stage === 'sick' ? undefined : sickness;
+}
+
+const parseComplaint: JsonParser<ServiceComplaint> = jsonParser({
+  type: 'object',
+  properties: { cause: { type: 'string' }, restart: { enum: ['now', 'later', 'never'] } },
+  required: ['cause', 'restart'],
+});
+
+export function complaintOf(attributes: HostAttributes, instance: string): ServiceComplaint | undefined {
+  const text = attributes.get(complaintAttribute(instance));
+  const parsed = text === undefined ? undefined : parseComplaint(text);
+  return parsed?.ok === true ? parsed.value : undefined;
+}
+
+export function hasServiceComplaint(attributes: ReadonlyMap<string, string>): boolean {
+  for (const name of attributes.keys()) if (name.startsWith(complaintPrefix)) return true;
+  return false;
+}
+
+const keyList = { type: 'array', items: { type: 'string' } } as const;
+const parseFitness: JsonParser<Fitness> = jsonParser({
+  type: 'object',
+  properties: { rescues: keyList, restarts: keyList, moves: keyList },
+  required: ['rescues', 'restarts', 'moves'],
+});
+
+export function fitnessOf(attributes: HostAttributes): Fitness {
+  const parsed = parseFitness(attributes.get(fitnessAttribute) ?? '');
+  return parsed.ok ? parsed.value : { rescues: [], restarts: [], moves: [] };
+}
 
 /** Such a host makes working services miss their timeouts. */
 export const isStall = (sickness: Sickness | undefined): boolean =>

@@ -34,10 +34,14 @@ import { noSuchGroup } from './groups/no-such-group.ts';
 import { probeAfterFailedStop } from './groups/probe.ts';
 import { probeAfterCleanup } from './groups/reprobe.ts';
 import { type Manager, replyToCommand } from './manager.ts';
+import { endWaits } from './recovery/placement.ts';
 import { type NodeState, stageOf } from './state.ts';
 import { traitsOf } from './traits.ts';
 
 type CommandEvent = Extract<NodeEvent, { type: 'command' }>;
+
+/** The author of the cleanups that follow a repair. They leave the failure in the verdict, and the moves in the ledger. */
+export const repairAuthor = 'the readiness check';
 
 export function runCommand(state: NodeState, event: CommandEvent, manager: Manager): void {
   const { command, requestId, who } = event;
@@ -123,6 +127,11 @@ export function cleanup(
       endAlarm(state, code, group.configuration.key);
   }
   manager.clearFailures(state, key);
+  if (who !== repairAuthor)
+    endWaits(
+      state,
+      groups.map((group) => group.key),
+    );
   // A full cleanup also enables the fence devices that were disabled after a false confirmation.
   if (key === undefined) trustDevicesAgain(state);
   // These alarms say that a failed stop prevented a shutdown, and that the resources were stopped because the daemon

@@ -80,6 +80,19 @@ export interface CrmNode {
    * also asks that the address run on the other node if it can.
    */
   readonly noCarrier?: Readonly<Record<string, 'avoided' | 'lost'>>;
+  /** What the arbiter asks for on that node, by the first resource of each service. */
+  readonly placements?: Readonly<Record<string, Placement>>;
+}
+
+export interface Placement {
+  /**
+   * `leave`: the node hands the service over. `avoid`: it gets the service only if the other node cannot run it. `hold`:
+   * the same, until a time has passed or an administrator ends it. `stay`: the service remains in spite of the cause.
+   */
+  readonly kind: 'leave' | 'avoid' | 'hold' | 'stay';
+  readonly source: 'host' | 'check' | 'service' | 'ledger';
+  /** A clause that names the node. */
+  readonly cause: string;
 }
 
 export interface CrmQuestion {
@@ -91,6 +104,8 @@ export interface CrmQuestion {
   readonly quorum: boolean;
   /** Whether a fence device or a witness is configured. */
   readonly canFence: boolean;
+  /** The number of moves that the arbiter has ordered, if any. */
+  readonly orders?: number;
   /** Present if this node has a witness. Only a situation for tools has it. */
   readonly witness?: WitnessFacts;
   /** The safeguards that do not come from the CIB. Only a situation for tools has them. */

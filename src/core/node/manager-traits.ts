@@ -19,10 +19,12 @@ import type { InventoryEntry } from './agents.ts';
 import type { IdleResource } from './crm-plan.ts';
 import type { GroupState } from './groups/group-state.ts';
 import type { UnmanagedAtPeerStore } from './ownership/report-state.ts';
-import type { NodeSettings } from './settings.ts';
+import type { Service } from './recovery/recovery-state.ts';
+import type { NodeOptions, NodeSettings } from './settings.ts';
 import type { NodeState } from './state.ts';
 
 export interface ManagerTraits {
+  readonly services: (options: NodeOptions) => readonly Service[];
   /**
    * A running resource whose name alone changes keeps running under the new name (groups/renaming/). The two nodes may
    * then know one resource by different names for a while.

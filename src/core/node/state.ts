@@ -40,6 +40,7 @@ import type { ReportStage } from './ownership/report-state.ts';
 import { type PeerState, unknownPeer } from './peer-state.ts';
 import { type CarrierState, createCarrier } from './ping/carrier-state.ts';
 import { createReach, type ReachState } from './ping/reach-state.ts';
+import type { RecoveryState } from './recovery/recovery-state.ts';
 import type { NodeOptions } from './settings.ts';
 
 export interface OwnAddresses {
@@ -142,6 +143,8 @@ export interface NodeState {
    * the earliest time for another request to move it (haresources/checks.ts).
    */
   checkMoves?: { readonly owed: Set<string>; readonly askAgainUs: Map<string, Microseconds> };
+  /** Present once either node has had a complaint. */
+  recovery?: RecoveryState;
   /** The open requests to mark a DRBD resource as outdated. */
   readonly dopd: DopdState;
   readonly fencing: FencingState;

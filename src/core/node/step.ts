@@ -91,6 +91,8 @@ import { settlePingd } from './ping/pingd.ts';
 import { askPingNodes, beginReach, pingNodeAnswered } from './ping/reach.ts';
 import { noteLinkState, settleServiceNetworks } from './ping/service-network.ts';
 import { publish } from './publish.ts';
+import { settleRecovery } from './recovery/cases.ts';
+import { endWaitsForMoves } from './recovery/placement.ts';
 import { recordStandby } from './standby-state.ts';
 import { type NodeState, stageOf } from './state.ts';
 import { settleUnresponsiveFencing } from './unresponsive-fencing.ts';
@@ -278,6 +280,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       liftRuleIfDisabled(state, former);
       ownDevicesChanged(state, /* isFirstConfiguration */ former.awaitsCib === true);
       manager.reconfigured(state);
+      endWaitsForMoves(state, former);
       cancelRemovedMonitors(state, before);
       // A resource that is no longer unmanaged may have been started or stopped by hand, so it is probed.
       reprobeManagedAgain(state, before);
@@ -303,6 +306,7 @@ function settle(state: NodeState, manager: Manager): void {
     settleMembership(state);
     settleGuardian(state);
     settleUnresponsiveFencing(state);
+    settleRecovery(state, manager);
     settleFencing(state);
     settleDiskFencing(state);
     settlePoweredOffPeer(state);

@@ -3,7 +3,6 @@
  * (core/checks/report.ts). It decides nothing: the core and the planner move groups by those attributes.
  */
 import {
-  type CheckEntry,
   type CheckState,
   checkAttribute,
   checkListAttribute,
@@ -30,7 +29,6 @@ export class Checks {
   readonly #parts: ChecksParts;
   readonly #loops = new Map<string, CheckLoop>();
   readonly #logged = new Map<string, CheckState | 'overdue'>();
-  #builtIn: ReadonlyMap<string, CheckEntry> | undefined;
   #isClosed = false;
 
   constructor(parts: ChecksParts) {
@@ -57,13 +55,6 @@ export class Checks {
     this.#publish();
   }
 
-  /** Publishes results that the daemon itself has determined, beside those of the lines. */
-  setBuiltIn(entries: ReadonlyMap<string, CheckEntry> | undefined): void {
-    if (entries === this.#builtIn) return;
-    this.#builtIn = entries;
-    this.#publish();
-  }
-
   close(): void {
     this.#isClosed = true;
     for (const loop of this.#loops.values()) loop.close();
@@ -73,9 +64,7 @@ export class Checks {
     const { configuration, attributes, setAttribute } = this.#parts;
     // The list comes first, so that a reader of a part of these changes takes the missing results as unknown.
     const wanted = new Map<string, string>();
-    if ((configuration.tracking ?? this.#builtIn) !== undefined)
-      wanted.set(checkListAttribute, checkListText([...this.#loops.keys(), ...(this.#builtIn?.keys() ?? [])]));
-    for (const [name, entry] of this.#builtIn ?? []) wanted.set(checkAttribute(name), JSON.stringify(entry));
+    if (configuration.tracking !== undefined) wanted.set(checkListAttribute, checkListText([...this.#loops.keys()]));
     for (const { group, value, preempts } of configuration.tracking?.priorities ?? [])
       wanted.set(priorityAttribute(group), JSON.stringify({ value, preempts }));
     for (const [name, loop] of this.#loops) {

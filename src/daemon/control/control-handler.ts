@@ -61,7 +61,7 @@ export interface ControlHandlerOptions {
   readonly unitRecords?: Pick<UnitRecords, 'choose'>;
   readonly healthFailover?: Pick<FailoverSetting, 'change'>;
   readonly setupRelay?: Pick<SetupRelay, 'run'>;
-  readonly requests?: Pick<Requests, 'ask' | 'cleanup' | 'setting'>;
+  readonly requests?: Pick<Requests, 'ask' | 'setting'>;
   readonly switchOnPeer: () => Promise<Result<void>>;
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
   /** Restarts the respawn programs that were given up after too many failures. */
@@ -161,7 +161,6 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         // `looks` is the protocol's name for probing the resource again. A cleanup clears recorded failures. Without a
         // group it covers everything, including the respawn programs.
         const { looks: reprobe, ...target } = args;
-        options.requests?.cleanup(target.group, target.node);
         if (target.group === undefined) {
           options.retryRespawnPrograms?.();
           options.clearAlertAlarms?.();

@@ -8,6 +8,7 @@ import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { repairAuthor } from '../../core/node/commands.ts';
 import { matchesResourceName } from '../../core/node/crm/cleanup.ts';
 import { findGroup } from '../../core/node/groups/find-group.ts';
 import { resourceId } from '../../core/node/groups/resource-lists.ts';
@@ -22,7 +23,7 @@ import type { PeerChannel } from '../peer/channel.ts';
 import { CoalescingWriter } from '../state/coalescing-writer.ts';
 import { FailureExchange, repeatMs } from './exchange.ts';
 import { type FailureRecord, isOver, parseRecords, recordsFile, recordsMax, resourceOf } from './records.ts';
-import { type RepairParts, repairAuthor, watchRepairs } from './repairs.ts';
+import { type RepairParts, watchRepairs } from './repairs.ts';
 
 export interface EarlierFailuresParts extends RepairParts {
   readonly channel: PeerChannel;

@@ -1,7 +1,9 @@
 /** Lets this node try a failed resource again when its readiness blocker ends, which is the sign of a repair. */
+
 import { usPerMs, usPerSecond } from '../../core/base/types.ts';
 import { crmResource } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
+import { repairAuthor } from '../../core/node/commands.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -15,8 +17,6 @@ export interface RepairParts {
   readonly readiness: () => readonly NodeReadiness[];
 }
 
-/** The author of these cleanups. They leave the failure in the verdict. */
-export const repairAuthor = 'the readiness check';
 /** A blocker that comes and goes must not keep moving healthy services. */
 const pauseUs = 600 * usPerSecond;
 

@@ -6,14 +6,8 @@ import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import { findingsAttribute, formatFindings } from '../../core/findings/report.ts';
 import { sicknessOf } from '../../core/health/report.ts';
-import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
-import type { NodeState } from '../../core/node/state.ts';
-import {
-  formatReplicationReport,
-  parseReplicationReport,
-  replicationAttribute,
-} from '../../core/replication/report.ts';
+import { formatReplicationReport, replicationAttribute } from '../../core/replication/report.ts';
 import { type DrbdState, isInSync } from '../../core/volume/drbd-state.ts';
 import {
   type DrbdOwner,
@@ -108,19 +102,6 @@ export function publishDrbdReports(parts: DrbdReportParts, waits: PeerWaits): nu
     }
   }
   return dueMs;
-}
-
-/** Whether the writes of this group wait until the peer is known to have given up its copy. */
-export function awaitsPeerCopy({ attributes }: NodeState, { configuration }: GroupState): boolean {
-  return configuration.resources.some((resource) => {
-    const own = (attributeOf: (name: string) => string): string =>
-      attributes.hidden.get(attributeOf(reportingNameOf(resource))) ?? '';
-    return (
-      traitsOf(resource.type).replication === 'drbd' &&
-      own(heldAttribute) === '1' &&
-      parseReplicationReport(own(replicationAttribute)).state === 'disconnected'
-    );
-  });
 }
 
 /** Returns the function that ends the reports. */

@@ -2,23 +2,21 @@
 
 import type { Engine } from '../../core/engine.ts';
 import { type Course, nextCourse } from '../../core/health/course.ts';
-import { reliefAttribute, sicknessAttribute, sicknessOf, volumesAttribute } from '../../core/health/report.ts';
+import { fitnessAttribute, sicknessAttribute, sicknessOf, volumesAttribute } from '../../core/health/report.ts';
 import { hasNewlyUnclearMonitor } from '../../core/node/groups/unclear-monitor.ts';
-import type { NodeState } from '../../core/node/state.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Disk } from '../../ports/disk.ts';
 import type { HostProbe, VolumeExchange } from '../../ports/host-probes.ts';
 import type { Log } from '../../ports/log.ts';
-import type { ClusterModel } from '../../protocol/cluster-model.ts';
 import type { Activity } from '../activity.ts';
 import type { PeerChannel } from '../peer/channel.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import { sickHostProblem } from '../status/model-sickness.ts';
 import { type FailoverSetting, failoverSetting } from './failover-setting.ts';
+import { type FitnessParts, fitnessIn } from './fitness.ts';
 import { ProbeLoop } from './probe-loop.ts';
-import { ReliefDecision } from './relief.ts';
 
-export interface HostWatchParts {
+export interface HostWatchParts extends FitnessParts {
   readonly engine: Pick<Engine, 'node'>;
   readonly channel: PeerChannel;
   readonly activity: Activity;
@@ -26,8 +24,6 @@ export interface HostWatchParts {
   readonly clock: Pick<Clock, 'nowUs'>;
   readonly log: Log;
   readonly probes: (volumes: VolumeExchange) => readonly HostProbe[];
-  /** Returns the status that the daemon would give in this state. */
-  readonly modelOf: (node: NodeState) => ClusterModel | undefined;
 }
 
 const followMs = 500;
@@ -35,7 +31,7 @@ const followMs = 500;
 export class HostWatch {
   readonly #parts: HostWatchParts;
   readonly setting: FailoverSetting;
-  readonly #relief: ReliefDecision;
+  #wasPeerSick = false;
   #loops: readonly ProbeLoop[] = [];
   #course: Course = {};
   /** The cause that was last logged for each node. The log of a sick host may be lost, so its peer logs it too. */
@@ -45,7 +41,6 @@ export class HostWatch {
 
   constructor(parts: HostWatchParts) {
     this.#parts = parts;
-    this.#relief = new ReliefDecision(parts.modelOf);
     this.setting = failoverSetting(parts.channel, parts.disk);
   }
 
@@ -69,26 +64,23 @@ export class HostWatch {
 
   #examine(): void {
     const observed = this.#loops.flatMap((loop) => loop.observed ?? []);
-    const { clock, engine } = this.#parts;
-    const nowMs = clock.nowUs() / 1000;
-    this.#course = this.#relief.endHoldIfNeeded(nextCourse(this.#course, observed, nowMs), engine.node, nowMs);
+    this.#course = nextCourse(this.#course, observed, this.#parts.clock.nowUs() / 1000);
     const { sickness } = this.#course;
     this.#publish(sicknessAttribute, sickness && JSON.stringify(sickness));
   }
 
   #follow(): number | undefined {
-    const { engine, clock } = this.#parts;
-    const { node } = engine;
-    const nowMs = clock.nowUs() / 1000;
+    const { node } = this.#parts.engine;
     this.setting.update();
     for (const name of [node.options.self, node.options.peer]) this.#logChange(name);
-    const own = this.#course.sickness;
-    const relief = this.#relief.update(node, nowMs);
-    const stays = own?.stage === 'sick' && this.#relief.hasFollowedService(own, nowMs);
-    this.#publish(reliefAttribute, stays ? 'stay' : relief);
     const isPeerSick = sicknessOf(node.attributes.peerHidden)?.stage === 'sick';
+    // The same stall may have reached this host just now, so each probe has to answer anew before a rescue.
+    if (isPeerSick && !this.#wasPeerSick) for (const loop of this.#loops) loop.repeat();
+    this.#wasPeerSick = isPeerSick;
     if (isPeerSick || hasNewlyUnclearMonitor(node)) for (const loop of this.#loops) loop.hurry();
-    return isPeerSick || stays || relief !== undefined ? followMs : undefined;
+    const fitness = fitnessIn(node, this.#parts, isPeerSick && this.#loops.every((loop) => loop.hasAnswered));
+    this.#publish(fitnessAttribute, fitness && JSON.stringify(fitness));
+    return isPeerSick || fitness !== undefined ? followMs : undefined;
   }
 
   #logChange(name: string): void {

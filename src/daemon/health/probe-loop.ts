@@ -13,6 +13,8 @@ export class ProbeLoop {
   #timer: NodeJS.Timeout | undefined;
   #phase: 'resting' | 'hurried' | 'running' | 'closed' = 'resting';
   observed: Observed | undefined;
+  /** Whether a run has ended since `repeat`. */
+  hasAnswered = false;
 
   constructor(probe: HostProbe, changed: () => void) {
     this.#probe = probe;
@@ -25,6 +27,14 @@ export class ProbeLoop {
     if (this.#phase !== 'resting') return;
     this.#phase = 'hurried';
     this.#runAfter(stepMs);
+  }
+
+  /** Runs the probe at once, unless it is running. */
+  repeat(): void {
+    this.hasAnswered = false;
+    if (this.#phase !== 'resting' && this.#phase !== 'hurried') return;
+    this.#phase = 'hurried';
+    this.#runAfter(0);
   }
 
   close(): void {
@@ -48,6 +58,7 @@ export class ProbeLoop {
     const ended = (symptom: Symptom | undefined): void => {
       if (this.#phase === 'closed') return;
       this.#phase = 'resting';
+      this.hasAnswered = true;
       this.#runAfter(probe.intervalMs);
       // A late answer keeps the host suspect until a prompt one, because the monitors were delayed too.
       this.#note(symptom ?? late, symptom === undefined ? 0 : (this.observed?.lastedMs ?? 0) + stepMs);

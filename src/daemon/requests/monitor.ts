@@ -1,34 +1,24 @@
-/**
- * Connects the watches of the requests to the node. An outage becomes a finding of the unit's resource, and a restart a
- * failure of its next monitor. A move becomes a failing check, because a check never stops a group.
- */
-import { type CheckEntry, checkAttribute } from '../../core/checks/report.ts';
-import { crmResource } from '../../core/config/crm-configuration.ts';
+/** Connects the watches of the requests to the node. An outage becomes a finding, and a lasting one a complaint. */
 import { findingsAttribute, formatFindings, startingAttribute } from '../../core/findings/report.ts';
-import { sicknessOf } from '../../core/health/report.ts';
+import { complaintAttribute } from '../../core/health/report.ts';
 import { type AddressedRequest, addressed, isLoopback, type UnitRequest } from '../../core/network/client-request.ts';
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
+import { holdsAny } from '../../core/node/recovery/services.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { isProxyAlive, sendRequest } from '../../io/requests/send.ts';
-import type { Operation, OperationResult } from '../../ports/agents.ts';
+import type { Operation } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
-import type { Outline } from '../../ports/outlook.ts';
-import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
 import type { ServicePrograms } from './programs.ts';
-import { interruptedWith, isReady, mayRestart } from './recovery-limits.ts';
-import { type PeerView, RequestWatch } from './request-watch.ts';
+import { RequestWatch } from './request-watch.ts';
 import { addressesOf, type Service, servicesOf, unitOf } from './services.ts';
 
 export interface MonitorParts {
   readonly node: () => NodeState;
-  readonly model: () => ClusterModel | undefined;
-  readonly crm?: { readonly outline: Outline | undefined };
   readonly nowMs: () => number;
   readonly programs: ServicePrograms;
   /** Sets or deletes a private attribute. */
   readonly publish: (name: string, value: string | undefined) => void;
-  readonly setChecks: (checks: ReadonlyMap<string, CheckEntry> | undefined) => void;
   readonly log: Log;
 }
 
@@ -38,18 +28,12 @@ interface Watched {
   service: Service;
   /** What the log last reported. */
   outage?: string | undefined;
-  monitorId?: number;
   hungStopId?: number | undefined;
 }
 
 const timeouts = { connectMs: 30_000, answerMs: 30_000 } as const;
 /** systemd would wait 90 s for a hung service. */
 const hungStopMs = 7000;
-const retryCheckMs = 30_000;
-
-const checkName = (unit: string): string =>
-  `request-${unit.replace(/\.service$/, '').replace(/[^\w.-]/g, '_')}`.slice(0, 100);
-const viewAttribute = (unit: string): string => `#host-${checkName(unit)}`;
 
 export class RequestMonitor {
   readonly #parts: MonitorParts;
@@ -65,47 +49,27 @@ export class RequestMonitor {
     const node = this.#parts.node();
     this.#follow(requests, requests.length === 0 ? [] : servicesOf(node));
     const attributes = new Map<string, string | undefined>();
-    const checks = new Map<string, CheckEntry>();
     const delaysMs: number[] = [];
-    let hasPeerGivenUp = false;
-    for (const [unit, watched] of this.#watched) {
+    for (const watched of this.#watched.values()) {
       const { watch, service } = watched;
-      const request = presentRequest(node, watched);
-      if (request === undefined) watch.rest(parseView(node.attributes.peerHidden.get(viewAttribute(unit))));
+      const [request, name] = [presentRequest(node, watched), reportingNameOf(service.resource)];
+      if (request === undefined) watch.rest(holdsAny(node, 'peer', [service.group.key]));
       else delaysMs.push(watch.serve(request));
-      attributes.set(findingsAttribute(reportingNameOf(service.resource)), request && this.#finding(watched, request));
-      attributes.set(startingAttribute(reportingNameOf(service.resource)), watch.isStarting ? 'true' : undefined);
-      const isAwaited = node.attributes.peer.has(checkAttribute(checkName(unit)));
-      hasPeerGivenUp ||= isAwaited;
-      attributes.set(viewAttribute(unit), isAwaited ? formatView(watch.view) : undefined);
-      const { givenUp } = watch;
-      if (givenUp === undefined) continue;
-      delaysMs.push(retryCheckMs);
-      // A reason raises an alarm, which would repeat the finding of the node that runs the unit.
-      const reason = `${givenUp.cause}, so ${unit} was moved away. Repair it, and run "pairbeat cleanup"`;
-      const alarm = request === undefined && !givenUp.isShared ? { reason } : {};
-      checks.set(checkName(unit), { state: 'failing', weight: 0, groups: [service.group.key], ...alarm });
+      attributes.set(findingsAttribute(name), request && this.#finding(watched, request));
+      attributes.set(startingAttribute(name), watch.isStarting ? 'true' : undefined);
+      const { complaint } = watch;
+      const cause = `the request ${request?.url} fails: ${complaint?.cause}`;
+      attributes.set(complaintAttribute(name), request && complaint && JSON.stringify({ ...complaint, cause }));
     }
     for (const name of new Set([...this.#attributes.keys(), ...attributes.keys()]))
       this.#parts.publish(name, attributes.get(name));
     this.#attributes = attributes;
-    // A group moves only to a node that publishes its checks, even if it has none.
-    this.#parts.setChecks(checks.size > 0 || hasPeerGivenUp ? checks : undefined);
     return delaysMs.length === 0 ? undefined : Math.min(...delaysMs);
-  }
-
-  cleanup(name: string | undefined): void {
-    for (const { watch, service } of this.#watched.values()) {
-      const { key } = service.group;
-      const names = [key, ...(crmResource(this.#parts.node().options.crm, key)?.within ?? [])];
-      if (name === undefined || [...names, key.split('/')[0]].includes(name)) watch.cleanup();
-    }
   }
 
   beforeOperation({ id, action, resource }: Operation): void {
     const watched = this.#watched.size === 0 ? undefined : this.#watched.get(unitOf(resource) ?? '');
     if (watched === undefined) return;
-    if (action === 'status') watched.monitorId = id;
     if (action === 'start') watched.watch.noteStart();
     if (action !== 'stop' || !watched.watch.noteStop()) return;
     const { unit } = watched.request;
@@ -121,19 +85,8 @@ export class RequestMonitor {
     setTimeout(() => void kill(), hungStopMs).unref();
   }
 
-  /** Turns the `running` of a unit that needs a restart into a failure. */
-  amend(result: OperationResult): OperationResult {
-    for (const watched of this.#watched.values()) {
-      if (watched.hungStopId === result.id) watched.hungStopId = undefined;
-      if (watched.monitorId === result.id && result.outcome === 'running' && watched.watch.wantsRestart)
-        return {
-          ...result,
-          outcome: 'failed',
-          exitCode: 1,
-          reason: watched.outage?.replace('The', 'the') ?? 'its request fails',
-        };
-    }
-    return result;
+  afterResult(id: number): void {
+    for (const watched of this.#watched.values()) if (watched.hungStopId === id) watched.hungStopId = undefined;
   }
 
   #finding(watched: Watched, { url }: AddressedRequest): string | undefined {
@@ -163,8 +116,7 @@ export class RequestMonitor {
   }
 
   #newWatch(unit: string): RequestWatch {
-    const { node, nowMs, model, programs, log } = this.#parts;
-    const members = (): ClusterResource[] => interruptedWith(model(), this.#watched.get(unit)?.service.group.key);
+    const { nowMs, programs, log } = this.#parts;
     return new RequestWatch({
       nowMs,
       isProxyAlive,
@@ -175,9 +127,6 @@ export class RequestMonitor {
         if (outcome === 'passes') log.write('warning', { code: 'request-held', fields: { unit } });
         return outcome;
       },
-      isHostSick: () => (sicknessOf(node().attributes.hidden)?.stage ?? 'recovering') !== 'recovering',
-      mayRestart: () => mayRestart(members(), node().options.self, this.#parts.crm?.outline),
-      mayMove: () => isReady(members(), node().options.peer),
     });
   }
 }
@@ -198,12 +147,4 @@ export function presentRequest(
   );
   const isHere = addresses.some((one) => one.isHere && one.address === present?.address);
   return isHere || isLoopback(present?.address ?? '') ? present : undefined;
-}
-
-const formatView = (view: PeerView): string => ('cause' in view ? `${view.kind} ${view.cause}` : view.kind);
-
-function parseView(text = ''): PeerView {
-  const [kind, ...words] = text.split(' ');
-  if (kind === 'failing' || kind === 'givenUp') return { kind, cause: words.join(' ') };
-  return { kind: kind === 'passing' ? kind : 'absent' };
 }

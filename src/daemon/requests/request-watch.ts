@@ -1,7 +1,5 @@
-/**
- * Sends one unit's request while the unit runs here, and decides on its recovery: first a restart, and then a move
- * (docs/reference/requests.md).
- */
+/** Sends one unit's request while the unit runs here, and complains when it has failed for too long. */
+import type { ServiceComplaint } from '../../core/health/report.ts';
 import type { AddressedRequest, RequestFailure } from '../../core/network/client-request.ts';
 import { noAnswer } from '../../io/requests/send.ts';
 import type { TrialOutcome } from '../../io/requests/trial.ts';
@@ -13,16 +11,7 @@ export interface WatchParts {
   readonly sample: (threadsMax: number) => Promise<UnitSample>;
   readonly tryWithoutClients: (request: AddressedRequest) => Promise<TrialOutcome>;
   readonly isProxyAlive: (request: AddressedRequest) => Promise<boolean>;
-  readonly isHostSick: () => boolean;
-  /** These are false if that recovery could leave the unit stopped on both nodes. */
-  readonly mayRestart: () => boolean;
-  readonly mayMove: () => boolean;
 }
-
-/** What a node that has given the unit up knows of the request on its peer. */
-export type PeerView =
-  | { readonly kind: 'absent' | 'passing' }
-  | { readonly kind: 'failing' | 'givenUp'; readonly cause: string };
 
 /** It begins with a request, and ends with the next one that passes. */
 interface Wait {
@@ -32,8 +21,9 @@ interface Wait {
   countedMs: number;
   judgedMs: number;
   /** The state of the last trial without the unit's clients. */
-  trial?: TrialOutcome | 'running';
-  restart?: { readonly atMs: number; isDone: boolean } | undefined;
+  trial?: TrialOutcome | 'running' | undefined;
+  /** When the unit was last stopped after a complaint. */
+  stoppedMs?: number | undefined;
 }
 
 export const requestIntervalMs: number = 5000;
@@ -42,11 +32,8 @@ const outageMs = 9000;
 const patienceMs = { running: 15_000, restarted: 8000, starting: 120_000 } as const;
 /** A busy service gets this many times as long, because only time distinguishes load from an endless loop. */
 const busyFactor = 12;
-/** A restart needs a monitor of the unit, which may be rare or missing. */
-const restartWaitMs = 20_000;
-const restartPauseMs = 300_000;
-/** If the request fails on both nodes, the other one may have been repaired meanwhile. */
-const retryPauseMs = { first: 600_000, last: 86_400_000 } as const;
+/** A start within this time after such a stop is a restart. */
+const restartMs = 300_000;
 const threadsMax = 256;
 const heldCause = 'it answers only without its clients, which no restart or move would change';
 
@@ -57,12 +44,10 @@ export class RequestWatch {
   #run: { readonly sinceMs: number; hasPassed: boolean; sentMs: number; pending: number } | undefined;
   /** How long the unit last needed until its first answer. */
   #startupMs = 0;
-  #givenUp: { readonly cause: string; readonly atMs: number; isShared: boolean; hasPeerPassed?: true } | undefined;
   #sampled = { atMs: 0, cpuMs: Number.POSITIVE_INFINITY };
   #isJudging = false;
   /** It is `begun` by the unit's start, and `alive` once the unit has been seen to run without an answer. */
   #start: 'begun' | 'alive' | 'over' = 'over';
-  #retryPauseMs: number = retryPauseMs.first;
 
   constructor(parts: WatchParts) {
     this.#parts = parts;
@@ -83,21 +68,16 @@ export class RequestWatch {
 
   /** Called when the unit's start begins. A restart for an outage does not end that outage. */
   noteStart(): void {
-    this.#start = this.#wait?.restart === undefined ? 'begun' : 'over';
+    this.#start = this.#wait?.stoppedMs === undefined ? 'begun' : 'over';
   }
 
-  get wantsRestart(): boolean {
-    const restart = this.#wait?.restart;
-    return restart?.isDone === false && this.#parts.nowMs() - restart.atMs < restartWaitMs;
-  }
-
-  /** Why the unit should run on the peer. It `isShared` if the peer has failed in the same way. */
-  get givenUp(): { readonly cause: string; readonly isShared: boolean } | undefined {
-    return this.#givenUp;
-  }
-
-  cleanup(): void {
-    this.#givenUp = undefined;
+  get complaint(): ServiceComplaint | undefined {
+    if (this.#wait?.trial !== 'fails') return undefined;
+    const { failure, stoppedMs } = this.#wait;
+    return {
+      cause: failure.cause,
+      restart: stoppedMs === undefined ? 'now' : failure.kind === 'wrong' ? 'never' : 'later',
+    };
   }
 
   /** Called while the unit runs here. Returns the time until the next call. */
@@ -117,39 +97,17 @@ export class RequestWatch {
 
   /** Called when the unit's stop begins. Returns whether that stop recovers a hung service. */
   noteStop(): boolean {
-    const isRecovery = this.wantsRestart || this.#givenUp !== undefined;
-    const isHung = isRecovery && this.#wait?.failure.kind === 'silent';
-    if (this.#wait?.restart !== undefined) this.#wait.restart.isDone = true;
+    const wait = this.#wait?.trial === 'fails' ? this.#wait : undefined;
+    if (wait !== undefined) Object.assign(wait, { trial: undefined, stoppedMs: this.#parts.nowMs() });
     this.#run = undefined;
-    return isHung;
+    return wait?.failure.kind === 'silent';
   }
 
   /** Called while the unit does not run here, or is not managed. */
-  rest(peer: PeerView): void {
-    const nowMs = this.#parts.nowMs();
+  rest(runsOnPeer: boolean): void {
     this.#run = undefined;
-    const restart = this.#wait?.restart;
-    if (peer.kind !== 'absent' || restart === undefined || nowMs - restart.atMs > restartPauseMs)
-      this.#wait = undefined;
-    const givenUp = this.#givenUp;
-    if (givenUp === undefined || peer.kind === 'absent') return;
-    if (peer.kind === 'passing') givenUp.hasPeerPassed = true;
-    const { hasPeerPassed } = givenUp;
-    if ('cause' in peer && !hasPeerPassed && (peer.cause === givenUp.cause || peer.kind === 'givenUp'))
-      givenUp.isShared = true;
-    // A common cause has ended, or the peer has a new failure, for which this node gets one more try.
-    if (hasPeerPassed && (givenUp.isShared || peer.kind === 'givenUp')) this.#givenUp = undefined;
-    if (peer.kind === 'passing') this.#retryPauseMs = retryPauseMs.first;
-    if (peer.kind !== 'givenUp' || nowMs - givenUp.atMs < this.#retryPauseMs) return;
-    this.#givenUp = undefined;
-    this.#retryPauseMs = Math.min(2 * this.#retryPauseMs, retryPauseMs.last);
-  }
-
-  /** What this node reports to a peer that has given the unit up. */
-  get view(): PeerView {
-    const cause = this.failingFor(troubleIntervalMs);
-    if (cause !== undefined) return { kind: this.#givenUp === undefined ? 'failing' : 'givenUp', cause };
-    return { kind: this.#run?.hasPassed ? 'passing' : 'absent' };
+    const { stoppedMs = Number.NEGATIVE_INFINITY } = this.#wait ?? {};
+    if (runsOnPeer || this.#parts.nowMs() - stoppedMs > restartMs) this.#wait = undefined;
   }
 
   async activity(): Promise<'unknown' | 'stopped' | 'blocked' | 'busy' | 'idle'> {
@@ -189,8 +147,7 @@ export class RequestWatch {
       if (!run.hasPassed) this.#startupMs = Math.min(nowMs() - run.sinceMs, patienceMs.starting);
       run.hasPassed = true;
       this.#start = 'over';
-      this.#retryPauseMs = retryPauseMs.first;
-      this.#wait = this.#givenUp = undefined;
+      this.#wait = undefined;
     }
   }
 
@@ -209,32 +166,27 @@ export class RequestWatch {
     // A stall of this daemon does not count against the service.
     wait.countedMs += Math.min(nowMs - wait.judgedMs, requestIntervalMs) / (isBusy ? busyFactor : 1);
     wait.judgedMs = nowMs;
-    if (isBackend || activity === 'blocked' || this.#parts.isHostSick()) wait.countedMs = 0;
+    if (isBackend || activity === 'blocked') Object.assign(wait, { countedMs: 0, trial: undefined });
     const mayBeStarting = !run.hasPassed && !isWrong && activity !== 'stopped';
-    const limitMs = wait.restart?.isDone
-      ? patienceMs.restarted + (mayBeStarting ? 2 * this.#startupMs : 0)
-      : patienceMs[mayBeStarting ? 'starting' : 'running'];
-    if (wait.countedMs < limitMs || this.wantsRestart) return;
-    const isDue = wait.restart === undefined || (!isWrong && nowMs - wait.restart.atMs > restartPauseMs);
-    const restarts = isDue && this.#parts.mayRestart();
-    const isNewRecovery = restarts || (this.#givenUp === undefined && this.#parts.mayMove());
+    const limitMs =
+      wait.stoppedMs !== undefined
+        ? patienceMs.restarted + (mayBeStarting ? 2 * this.#startupMs : 0)
+        : patienceMs[mayBeStarting ? 'starting' : 'running'];
+    if (wait.countedMs < limitMs || wait.trial === 'fails') return;
     // No client can send a signal.
-    if (isNewRecovery && activity !== 'stopped' && !(await this.#failsWithoutClients(wait, request))) return;
-    const atMs = this.#parts.nowMs();
-    if (restarts) wait.restart = { atMs, isDone: false };
-    else this.#givenUp = this.#parts.mayMove() ? { cause: wait.failure.cause, atMs, isShared: false } : undefined;
+    if (activity === 'stopped') wait.trial = 'fails';
+    else await this.#tryWithoutClients(wait, request);
   }
 
-  /** It runs only in place of a recovery, which would drop the same connections. */
-  async #failsWithoutClients(wait: Wait, request: AddressedRequest): Promise<boolean> {
+  /** It runs only before a complaint, whose recovery would drop the same connections. */
+  async #tryWithoutClients(wait: Wait, request: AddressedRequest): Promise<void> {
     const run = this.#run!;
     [this.#isJudging, wait.trial] = [true, 'running'];
-    wait.trial = await this.#parts.tryWithoutClients(request);
+    const outcome = await this.#parts.tryWithoutClients(request);
     this.#isJudging = false;
-    if (wait !== this.#wait || run !== this.#run) return false;
-    if (wait.trial === 'fails') return true;
-    [run.hasPassed, this.#start, wait.restart] = [true, 'over', undefined];
+    wait.trial = run === this.#run ? outcome : undefined;
+    if (wait !== this.#wait || wait.trial !== 'passes') return;
+    [run.hasPassed, this.#start, wait.stoppedMs] = [true, 'over', undefined];
     Object.assign(wait, { countedMs: 0, judgedMs: this.#parts.nowMs() });
-    return false;
   }
 }

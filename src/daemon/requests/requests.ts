@@ -26,7 +26,7 @@ import { troubleIntervalMs } from './request-watch.ts';
 import { addressesIn, addressesOf, servicesOf } from './services.ts';
 import { type RequestSetting, requestSetting } from './setting.ts';
 
-export interface RequestsParts extends Pick<MonitorParts, 'model' | 'crm' | 'programs' | 'setChecks' | 'log'> {
+export interface RequestsParts extends Pick<MonitorParts, 'programs' | 'log'> {
   readonly engine: Pick<Engine, 'node'>;
   readonly channel: PeerChannel;
   readonly clock: Pick<Clock, 'nowUs'>;
@@ -82,13 +82,6 @@ export class Requests {
     this.#stop = undefined;
   }
 
-  cleanup(name: string | undefined, onlyOn: string | undefined): void {
-    const { self, peer } = this.#parts.engine.node.options;
-    if (this.setting.current().length === 0) return;
-    for (const node of onlyOn === undefined ? [self, peer] : [onlyOn])
-      void this.ask({ node, job: { kind: 'cleanup', ...(name !== undefined && { name }) } });
-  }
-
   async ask({ node, job }: AskAsClient): Promise<Result<ClientAnswer>> {
     const { channel } = this.#parts;
     const { self, peer } = channel;
@@ -119,11 +112,6 @@ export class Requests {
         return notSent(`${address} is no address of the cluster`);
       const failed = await sendRequest(job.request, { connectMs: 500, answerMs: 5000 });
       return success(failed === undefined ? {} : { failure: failed });
-    }
-    if (job.kind === 'cleanup') {
-      this.monitor.cleanup(job.name);
-      setImmediate(() => this.#stop && this.monitor.update(this.setting.current()));
-      return success({});
     }
     if (job.kind === 'list' && job.examined !== undefined)
       return success({ health: await this.#examine(job.examined) });

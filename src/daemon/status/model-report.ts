@@ -26,6 +26,7 @@ import { alternativesOf, type ListedResource, modelNodes, modelResources } from 
 import { followsFromSickness, sickHostProblem, sickHosts, sicknessBlockers, sicknessOn } from './model-sickness.ts';
 import { withDataBlockers, withheldOutages, withRecord } from './model-withheld.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
+import { recoveryProblems } from './recovery-report.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
 import type { Troubles } from './trouble-watch.ts';
 
@@ -87,6 +88,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...presentTroubles({ ...inputs, resources: listed })
       .filter(({ problem }) => !isWithheld(problem))
       .map(({ state, problem }) => withCause(reasonOf(state, problem), unpromoted, node)),
+    ...recoveryProblems(node, inputs.nowUs).map((problem) => reasonOf('degraded', problem)),
     ...startingUnits(node, listed).map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),

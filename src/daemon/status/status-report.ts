@@ -47,6 +47,7 @@ import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
 import { peerWaitReport } from './peer-wait-report.ts';
 import { bothModels } from './public-model.ts';
 import { quorumReport } from './quorum-report.ts';
+import { recoveryNotes } from './recovery-report.ts';
 import { processGroupsIn, slowOperationReport } from './slow-operation-report.ts';
 import type { Troubles } from './trouble-watch.ts';
 import { upgradeReport } from './upgrade-report.ts';
@@ -169,6 +170,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ...(inputs.requests?.length ? { requests: inputs.requests } : {}),
     ...(recipients.length > 0 && { alertRecipients: recipients }),
     healthFailover: { isOn: isHealthFailoverOn(inputs.engine.node.attributes.hidden) },
+    ...recoveryNotes(node, nowUs),
     ...upgradeReport(node, { ...inputs, transport: engine.transport }),
   };
 }

@@ -3,9 +3,7 @@
  * until they are copied, so the core sees only a slow stop, and the peer starts nothing meanwhile.
  */
 import { existsSync } from 'node:fs';
-import { usPerMs } from '../../core/base/types.ts';
-import { readCheckReport } from '../../core/checks/report.ts';
-import { sicknessOf } from '../../core/health/report.ts';
+import { stopReasonOf } from '../../core/node/recovery/placement.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { type Folders, settingsFile } from '../../io/kept-files/records.ts';
 import { packText } from '../../io/system/packing.ts';
@@ -22,11 +20,10 @@ export interface CopyAfterStopParts {
 
 /** A copy in the background may first wait 10 s for the files to stop changing. */
 export const copyMsMax: number = 30_000;
-const afterFailureMs = 300_000;
 
 export class CopyAfterStop {
   readonly #parts: CopyAfterStopParts;
-  /** The units by the IDs of their stops. */
+  /** The units by the IDs of their planned stops. */
   readonly #stops = new Map<number, string>();
   /** The other units of a move do not wait for a copy that has exceeded its time. */
   #isCopyLate = false;
@@ -35,9 +32,10 @@ export class CopyAfterStop {
     this.#parts = parts;
   }
 
-  beforeOperation({ id, action, resource, isDeleted }: Operation): void {
+  beforeOperation({ id, action, group, resource, isDeleted }: Operation): void {
     const unit = action === 'stop' && !isDeleted ? unitOf(resource) : undefined;
-    if (unit !== undefined) this.#stops.set(id, unit);
+    // A recovery must not wait, and the latest change may be the cause of the failure.
+    if (unit !== undefined && stopReasonOf(this.#parts.node(), group) === 'planned') this.#stops.set(id, unit);
   }
 
   /** Calls `deliver` exactly once. `wasDelayed` means that other results may have overtaken this one. */
@@ -48,7 +46,7 @@ export class CopyAfterStop {
       !this.#stops.delete(id) ||
       outcome !== 'done' ||
       this.#isCopyLate ||
-      !this.#isPlanned() ||
+      node().peer.presence !== 'up' ||
       !existsSync(settingsFile(directories))
     )
       return deliver(false);
@@ -60,16 +58,5 @@ export class CopyAfterStop {
       void ended.then(() => (this.#isCopyLate = false));
       deliver(true);
     });
-  }
-
-  /** A recovery must not wait, and the latest change may be the cause of the failure. */
-  #isPlanned(): boolean {
-    const { crm, peer, attributes, nowUs } = this.#parts.node();
-    const hasFailed = crm?.failures.some(({ lastUs }) => nowUs - lastUs < afterFailureMs * usPerMs) ?? true;
-    const isFailing = [...(readCheckReport(attributes.own)?.checks.values() ?? [])].some(
-      ({ state }) => state === 'failing',
-    );
-    const isSick = [attributes.hidden, attributes.peerHidden].some((one) => sicknessOf(one) !== undefined);
-    return !hasFailed && !isFailing && !isSick && peer.presence === 'up';
   }
 }

@@ -14,6 +14,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, s
 import { join } from 'node:path';
 import { holdsSecret } from '../../core/base/secret.ts';
 import { isInternalCheckAttribute } from '../../core/checks/report.ts';
+import { ledgerAttribute } from '../../core/health/report.ts';
 
 export interface InheritedAttribute {
   readonly name: string;
@@ -112,10 +113,11 @@ export const modeOfValue = (name: string, value: string): number =>
 
 function attributesIn(folder: string): InheritedAttribute[] {
   if (!existsSync(folder)) return [];
-  // Dot files are bookkeeping. Names with `#` are internal attributes, of which only those of node health and
-  // of checks are inherited.
+  // Dot files are bookkeeping. Names with `#` are internal attributes, of which only the ledger and those of
+  // node health and of checks are inherited.
   const files = readdirSync(folder).filter(
-    (file) => !/^[.#]/.test(file) || file.startsWith('#health') || isInternalCheckAttribute(file),
+    (file) =>
+      !/^[.#]/.test(file) || file.startsWith('#health') || file === ledgerAttribute || isInternalCheckAttribute(file),
   );
   return files.map((file) => {
     const path = join(folder, file);

@@ -1,16 +1,18 @@
 /** The loop of an instance manager. Each round applies the eligibility rules, looks after the standby, and publishes. */
+
 import { isYes } from '../../../resource-agents/define-agent.ts';
 import { hostsOf } from '../../../resource-agents/postgresql/parameters.ts';
 import { type ActionRequest, residentRevision } from '../../core/agent-kit/resident.ts';
+import { complaintAttribute, type ServiceComplaint } from '../../core/health/report.ts';
 import type { ReplicationReport } from '../../core/replication/report.ts';
 import { beforeDemotion, mayFollow, promotionOf, withoutGrant, withoutPeriod } from '../eligibility/rules.ts';
+import { hostHealth } from './cluster-link.ts';
 import { EligibilityDriver } from './eligibility-driver.ts';
 import { LocalCopy } from './local-copy.ts';
 import type { ManagerParts, Situation } from './parts.ts';
 import { Publisher, type Score } from './publisher.ts';
 import { reportOf } from './report.ts';
 import { ServerWatch } from './server-watch.ts';
-import { SessionShortage } from './session-shortage.ts';
 import { StandbyKeeper } from './standby-keeper.ts';
 import { LifeCycle } from './state.ts';
 
@@ -38,7 +40,7 @@ export class Instance {
   readonly driver: EligibilityDriver;
   readonly keeper: StandbyKeeper;
   readonly publisher: Publisher;
-  readonly #shortage: SessionShortage;
+  #shortageSinceMs: number | undefined;
   readonly #createdMs: number;
   #queue: Promise<unknown> = Promise.resolve();
   #nextRound: Promise<void> | undefined;
@@ -55,7 +57,6 @@ export class Instance {
     this.#createdMs = this.#inspectedMs = parts.clock.nowMs();
     this.local = local;
     this.watch = new ServerWatch(parts, () => void this.round());
-    this.#shortage = new SessionShortage(parts, this.watch);
     this.driver = new EligibilityDriver(this);
     this.publisher = new Publisher(parts);
     this.keeper = new StandbyKeeper(parts, this.local, this.watch, {
@@ -121,7 +122,7 @@ export class Instance {
     // Without a replica to take over, a restart would only end the sessions that still work.
     if (lastingLoginFailure !== undefined && this.driver.situation()?.peer?.isGranted === true)
       return `No client can log in. ${lastingLoginFailure}`;
-    return latest === undefined || isWritable ? this.#shortage.failure : 'The server was restarted as a standby.';
+    return latest === undefined || isWritable ? undefined : 'The server was restarted as a standby.';
   }
 
   /** A round follows each observation, and also comes while the server does not answer. */
@@ -149,11 +150,22 @@ export class Instance {
     keeper.port = this.local.data.kind === 'present' ? undefined : situation.peer?.port;
     if (!this.life.isInAction) keeper.update(situation);
     this.#runChecks(situation);
-    const sessions = this.#shortage.update(situation.peer);
-    const message = { port: this.#port, revision, sessions, ...driver.message(situation) };
+    this.#complain(situation);
+    const message = { port: this.#port, revision, ...driver.message(situation) };
     this.publisher.publish(situation, message, this.#score(situation), this.report(situation), keeper.hasStartFailed);
     const gist = JSON.stringify([message, situation.peer]);
     if (gist !== this.#change.gist) this.#change = { gist, atMs: this.parts.clock.nowMs() };
+  }
+
+  /** A replica complains at once, so that the role is not moved to it. */
+  #complain({ pair }: Situation): void {
+    const { latest, observedMs, hungMs } = this.watch;
+    const { link, resource } = this.parts;
+    this.#shortageSinceMs = latest?.shortage === undefined ? undefined : (this.#shortageSinceMs ?? observedMs);
+    const dueMs = (this.#shortageSinceMs ?? Number.POSITIVE_INFINITY) + (this.driver.session.isPromoted ? hungMs : 0);
+    const complaint: ServiceComplaint = { cause: 'PostgreSQL cannot create sessions', restart: 'never' };
+    const isDue = observedMs >= dueMs && hostHealth(link).isFailoverOn;
+    link.publish(pair.self, complaintAttribute(resource), isDue ? JSON.stringify(complaint) : undefined, true);
   }
 
   #runChecks({ instance: { isManaged, addresses }, peer }: Situation): void {

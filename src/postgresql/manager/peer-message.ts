@@ -16,8 +16,6 @@ export interface PeerMessage extends Message {
   readonly revision?: number;
   /** The sender's server is down or about to stop, so commits need not wait for the timeout. */
   readonly isOff: boolean;
-  /** `failing`: the server lacks the processes or memory for a session. `working`: nothing keeps it from serving. */
-  readonly sessions?: 'working' | 'failing' | undefined;
 }
 
 export { messageAttribute } from '../../protocol/postgresql.ts';

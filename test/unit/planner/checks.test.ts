@@ -1,4 +1,5 @@
 /** Tests where the planner puts a group whose check fails. */
+
 import { expect, it } from 'vitest';
 import type { CrmNode } from '../../../src/core/node/crm-plan.ts';
 import { checkSentences } from '../../../src/core/scheduler/explain/carrier.ts';
@@ -7,6 +8,7 @@ import type { Decision } from '../../../src/core/scheduler/model.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import { type Published, published } from '../core/checks/attributes.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
+import { placed } from './placed.ts';
 
 const address = '<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/>';
 const prefers = (id: string): string => `<rsc_location id="l-${id}" rsc="${id}" node="node1" score="INFINITY"/>`;
@@ -15,6 +17,12 @@ const cib = cibOf(
   {},
   prefers('site') + prefers('other'),
 );
+
+const members = [
+  { id: 'app', agent: 'ocf:heartbeat:Dummy', within: ['site'] },
+  { id: 'vip', agent: 'ocf:heartbeat:IPaddr2', within: ['site'] },
+  { id: 'other', agent: 'ocf:heartbeat:Dummy' },
+];
 
 function decideFor(runsOn: string, one: Published, two: Published | undefined, more: Partial<CrmNode> = {}): Decision {
   const nodeOf = (name: string, entry: Published | undefined, rest: Partial<CrmNode> = {}): CrmNode => {
@@ -26,7 +34,10 @@ function decideFor(runsOn: string, one: Published, two: Published | undefined, m
       { ...rest, attributes },
     );
   };
-  return new PlanService(cib, environment).decide(ask(nodeOf('node1', one), nodeOf('node2', two, more)), nowS);
+  return new PlanService(cib, environment).decide(
+    placed(ask(nodeOf('node1', one), nodeOf('node2', two, more)), members),
+    nowS,
+  );
 }
 
 const places = (decision: Decision): string =>

@@ -1,11 +1,9 @@
 /** Tests that a volume stays on its host while an administrator has stopped its users, for example to run e2fsck. */
 import { describe, expect, it } from 'vitest';
-import { placementAttributes } from '../../../src/core/health/placement.ts';
-import type { CrmNode, CrmPresence } from '../../../src/core/node/crm-plan.ts';
+import type { CrmNode, CrmPresence, Placement } from '../../../src/core/node/crm-plan.ts';
 import { outcomeOf } from '../../../src/core/scheduler/explain/outcome.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import { roleKey } from '../../../src/planner/resource-keys.ts';
-import { published } from '../core/checks/attributes.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
 const meta = (name: string, value: string): string =>
@@ -30,7 +28,7 @@ function promotedNode({ targetRole = 'Stopped', node1, node2, constraints = '' }
     node(
       name,
       { vip: 'stopped', app: 'stopped', shop: 'stopped', disk: 'running', [roleKey('disk')]: role },
-      { ...trouble, attributes: { 'master-disk': score, ...published({}), ...trouble.attributes } },
+      { ...trouble, attributes: { 'master-disk': score, ...trouble.attributes } },
     );
   const question = ask(nodeOf('node1', 'running', '2000', node1), nodeOf('node2', 'stopped', '1000', node2));
   const cib = cibOf(group + volume + dummy('shop'), {}, withVolume('site') + constraints);
@@ -38,12 +36,15 @@ function promotedNode({ targetRole = 'Stopped', node1, node2, constraints = '' }
   return decision.cluster.primitives.map((one) => outcomeOf(decision, one)).find(({ promoted }) => promoted)?.to?.name;
 }
 
-const wasSick = { attributes: { [placementAttributes.hold]: 'a sickness has only just ended' } };
+function placing(kind: Placement['kind'], source: Placement['source'], keys = ['vip', 'shop']): Partial<CrmNode> {
+  return { placements: Object.fromEntries(keys.map((key) => [key, { kind, source, cause: 'it is in trouble' }])) };
+}
+const wasSick = placing('hold', 'host');
 
 describe.each<[string, Partial<CrmNode>]>([
   ['has just been sick', wasSick],
-  ['is sick, but need not hand over', { attributes: { [placementAttributes.avoid]: 'systemd is silent' } }],
-  ['has a failing check', { attributes: published({ state: 'failing' }) }],
+  ['is sick, but need not hand over', placing('avoid', 'host')],
+  ['has a failing check', placing('avoid', 'check', ['vip'])],
   ['has lost a carrier', { noCarrier: { vip: 'avoided' } }],
 ])('a host that %s', (_, trouble) => {
   it('keeps the volume until its users are to start', () => {
@@ -69,5 +70,11 @@ it('moves the volume for another service, although the stopped group is banned f
 });
 
 it('moves the volume of a stopped group off a host that would otherwise be fenced', () => {
-  expect(promotedNode({ node1: { attributes: { [placementAttributes.leave]: 'a disk has failed' } } })).toBe('node2');
+  expect(promotedNode({ node1: placing('leave', 'host') })).toBe('node2');
+});
+
+it('moves a promoted role about which its agent complains, unless the other node cannot be promoted', () => {
+  const node1 = placing('leave', 'service', [roleKey('disk')]);
+  expect(promotedNode({ node1, targetRole: 'Started' })).toBe('node2');
+  expect(promotedNode({ node1, node2: { attributes: { 'master-disk': '-INFINITY' } } })).toBe('node1');
 });

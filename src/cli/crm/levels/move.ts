@@ -27,7 +27,7 @@ import {
   remainingConstraintWarnings,
   withoutMove,
 } from '../../../admin/placement.ts';
-import { previewCluster } from '../../../admin/preview/preview.ts';
+import { previewMove } from '../../../admin/preview/preview.ts';
 import { locationsIn, movableRoleOf } from '../../../admin/resource-locations.ts';
 import { noSuchObject, resourcesNamed } from '../../../admin/resources.ts';
 import { type TemporaryCommits, temporaryChange } from '../../../admin/temporary-change.ts';
@@ -220,7 +220,7 @@ async function moveOnce(
 
 /** Runs the scheduler, and returns whether the resource (or its promoted instance) would end up on the node. */
 function wouldRunOn(cib: Cib, resource: string, node: string): boolean {
-  const preview = previewCluster(cib);
+  const preview = previewMove(cib);
   // `applied.cib` is the CIB as it would be after all planned actions.
   return preview.ok && movableRoleOf(preview.value.simulation.applied.cib, resource).nodes.includes(node);
 }

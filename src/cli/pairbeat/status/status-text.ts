@@ -34,6 +34,7 @@ export function statusText(terminal: Terminal, status: StatusReport): string {
     fencingText(terminal, status),
     respawnAndWatchdogText(terminal, status),
     failoverLine(terminal, status) + drillLine(terminal, status) + rehearsalLines(terminal, status),
+    (status.recoveryNotes ?? []).map((note) => wrap(note, terminal.columns, '  ', '')).join(''),
     wrap(status.upgrade?.note ?? '', terminal.columns, '  ', ''),
   ]
     .filter((part) => part !== '')

@@ -17,7 +17,7 @@ export const fencingAttribute = 'terminate';
 export const isRootAttribute = (name: string): boolean =>
   name === fencingAttribute ||
   name === 'shutdown' ||
-  /^(#|pairbeat-(postgresql|replication|findings|backup-units)-)/.test(name);
+  /^(#|pairbeat-(postgresql|replication|findings|complaint|backup-units)-)/.test(name);
 
 /** Returns the resource whose promotion score this attribute is. The scheduler accepts any instance number. */
 export const scoredResourceOf = (name: string): string | undefined => /^master-([^:]+)/.exec(name)?.[1];

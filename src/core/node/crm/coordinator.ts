@@ -16,7 +16,7 @@
  */
 
 import { compareText, type NodeName } from '../../base/types.ts';
-import { actionableSymptom } from '../../health/placement.ts';
+import { actionableSymptom } from '../../health/report.ts';
 import { changeOwner } from '../groups/group-state.ts';
 import type { CrmReport } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';

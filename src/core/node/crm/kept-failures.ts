@@ -2,14 +2,16 @@
  * Keeps a failure beyond its `failure-timeout` while the peer fails too. Otherwise the failures of the two nodes would
  * expire in turn, and each expiry would move the healthy resources that must run with the failed one.
  */
+
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
-import type { CrmConfiguration, CrmResource } from '../../config/crm-configuration.ts';
-import { countMove, isPeerSick, isServiceAgent, nextMoveUs } from '../groups/common-fault.ts';
+import type { CrmResource } from '../../config/crm-configuration.ts';
+import { countTry, isPeerSick, isServiceAgent, nextTryUs } from '../common-fault.ts';
 import { findGroup } from '../groups/find-group.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import type { OwnFailure } from './crm-state.ts';
+import { colocatedSets } from './services.ts';
 
 /** A restart on the peer leaves a service stopped for a moment. */
 const restartGapUs = 2 * usPerSecond;
@@ -34,28 +36,10 @@ export function expiryOf(state: NodeState, { resource, task, lastUs }: OwnFailur
   const { healthySinceUs = nowUs, idleSinceUs = nowUs } = group.seenOnPeer ?? { healthySinceUs: 0, idleSinceUs: 0 };
   group.seenOnPeer = { ...(!isInDoubt && { healthySinceUs }), ...(!isServing && { idleSinceUs }) };
   const keptUs = Math.min(
-    nextMoveUs(group, lastUs),
+    nextTryUs(state, group, lastUs),
     isInDoubt ? Number.POSITIVE_INFINITY : healthySinceUs + timeoutUs,
     isServing ? Number.POSITIVE_INFINITY : idleSinceUs + restartGapUs,
   );
-  if (keptUs > usualUs) countMove(group, lastUs, nowUs);
+  if (keptUs > usualUs) countTry(state, group, lastUs);
   return Math.max(usualUs, keptUs);
-}
-
-const knownSets = new WeakMap<CrmConfiguration, ReadonlyMap<string, readonly CrmResource[]>>();
-
-/** Maps each resource to those that move with it, including itself. Clone instances do not move. */
-function colocatedSets(configuration: CrmConfiguration): ReadonlyMap<string, readonly CrmResource[]> {
-  const known = knownSets.get(configuration);
-  if (known !== undefined) return known;
-  const sets = new Map(configuration.resources.filter(({ isShared }) => !isShared).map((one) => [one.id, [one]]));
-  for (const [id, { dependsOn = [], colocatedWith = [] }] of Object.entries(configuration.stopOrder ?? {}))
-    for (const needed of [...dependsOn, ...colocatedWith]) {
-      const [from, to] = [sets.get(id), sets.get(needed)];
-      if (from === undefined || to === undefined || from === to) continue;
-      to.push(...from);
-      for (const member of from) sets.set(member.id, to);
-    }
-  knownSets.set(configuration, sets);
-  return sets;
 }

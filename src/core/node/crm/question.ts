@@ -20,8 +20,6 @@
  */
 
 import { compareText } from '../../base/types.ts';
-import { placementAttributes, placementOn } from '../../health/placement.ts';
-import type { HostAttributes } from '../../health/report.ts';
 import { withheldAttribute } from '../../scheduler/cluster-state/withheld.ts';
 import { hasRecords } from '../attributes/unit-records.ts';
 import { type CrmFailure, type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
@@ -38,6 +36,9 @@ import { guardianHasStoppedAll, guardianVerdict } from '../ownership/peer-guardi
 import type { RemovedResource } from '../ownership/report-state.ts';
 import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { quorumOf } from '../quorum.ts';
+import { placementsIn } from '../recovery/placement.ts';
+import type { Side } from '../recovery/recovery-state.ts';
+import { servicesOf } from '../recovery/services.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { failedUnfencing, failedUnfencingAtPeer, requiresUnfencing } from '../storage-access.ts';
 import { traitsOf } from '../traits.ts';
@@ -72,6 +73,7 @@ export function questionFor(state: NodeState, crm: CrmState, withResources = tru
     quorum: quorumOf(state).isQuorate,
     // With a witness, the gate decides whether the end of the peer's lease is proof enough.
     canFence: (state.options.fencing?.devices.length ?? 0) > 0 || state.options.witness !== undefined,
+    ...(state.recovery?.orders ? { orders: state.recovery.orders } : {}),
     nodes: [ownNode(state, crm, withResources), peerNode(state, crm, withResources)],
   };
 }
@@ -165,13 +167,13 @@ export function basisOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
 }
 
 /**
- * Returns the basis without what a plan expects to change: the resource states, pins and shutdown locks, and whether an
- * instance has been restarted since its promotion or its Promoted role failed.
+ * Returns the basis without what a plan expects to change: the resource states, pins, placements and shutdown locks, and
+ * whether an instance has been restarted since its promotion or its Promoted role failed.
  */
 export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
   return JSON.stringify({
     ...rest,
-    nodes: nodes.map(({ awaited: _, pinned: _pinned, ...node }) => ({
+    nodes: nodes.map(({ awaited: _, pinned: _pinned, placements: _placements, ...node }) => ({
       ...withoutAges({ ...node, failures: node.failures.map(withoutRestartMark) }),
       resources: {},
     })),
@@ -209,10 +211,8 @@ function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNo
     state: stageOf(state) === 'leaving' ? 'leaving' : 'member',
     resources: withResources ? resourcesHere(state) : noResources,
     failures: ownFailures(state, crm),
-    attributes: {
-      ...withSickness(state.attributes.own, state.attributes.hidden, state.attributes.peerHidden),
-      ...withheldOn(state, 'self'),
-    },
+    attributes: { ...Object.fromEntries(state.attributes.own), ...withheldOn(state, 'self') },
+    ...(withResources ? placementsField(state, 'self') : {}),
     ...formerNamesField(formerAgentNames(state)),
     ...unmanagedField(
       stageOf(state),
@@ -225,15 +225,13 @@ function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNo
   };
 }
 
-function withSickness(
-  shown: ReadonlyMap<string, string>,
-  host: HostAttributes,
-  other: HostAttributes,
-): CrmNode['attributes'] {
-  const attributes = Object.fromEntries(shown);
-  const placement = placementOn(host, other);
-  if (placement !== undefined) attributes[placementAttributes[placement.kind]] = placement.cause;
-  return attributes;
+function placementsField(state: NodeState, side: Side): Pick<CrmNode, 'placements'> {
+  const placementOf = placementsIn(state);
+  const found = (placementOf === undefined ? [] : servicesOf(state)).flatMap((service) => {
+    const placement = placementOf?.(service, side);
+    return placement === undefined ? [] : [[service.keys[0], placement]];
+  });
+  return found.length === 0 ? {} : { placements: Object.fromEntries(found) };
 }
 
 function withheldOn(state: NodeState, side: 'self' | 'peer'): CrmNode['attributes'] {
@@ -296,12 +294,8 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
     state: presenceOfPeer(state),
     resources: withResources ? resourcesAtPeer(state) : noResources,
     failures: peerReport === undefined ? [] : peerFailures(state, crm, peerReport.failures),
-    attributes: isPeerUp
-      ? {
-          ...withSickness(state.attributes.peer, state.attributes.peerHidden, state.attributes.hidden),
-          ...withheldOn(state, 'peer'),
-        }
-      : {},
+    attributes: isPeerUp ? { ...Object.fromEntries(state.attributes.peer), ...withheldOn(state, 'peer') } : {},
+    ...(withResources && isPeerUp ? placementsField(state, 'peer') : {}),
     ...formerNamesField(isPeerUp ? peerReport?.formerNames : undefined),
     ...unmanagedFieldOfPeer(state),
     ...(withResources ? pinnedField(pinsOnPeer(state), (key) => isUnmanagedOnPeer(state, key)) : {}),

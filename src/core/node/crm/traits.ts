@@ -21,10 +21,12 @@ import type { ManagerTraits } from '../manager-traits.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { NodeState } from '../state.ts';
+import { servicesIn } from './services.ts';
 
 const hasConfiguration = ({ options }: NodeState): boolean => options.crm !== undefined;
 
 export const crmTraits: ManagerTraits = {
+  services: ({ crm }) => (crm === undefined ? [] : servicesIn(crm)),
   // A resource whose name alone changes keeps running.
   renamesRunningResources: true,
   // A new configuration never moves a resource from one group to another.

@@ -2,8 +2,7 @@
  * Demands the fencing of a peer that is in contact, but too sick to stop its resources. By S6 (no needless fencing), the
  * peer itself must report the sickness. It need not write or run anything. Two sick nodes never fence each other.
  */
-import { actionableSymptom } from '../../health/placement.ts';
-import { reliefAttribute } from '../../health/report.ts';
+import { actionableSymptom, reliefAttribute } from '../../health/report.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';
 import { canAttempt, isFencingForbidden } from './power.ts';

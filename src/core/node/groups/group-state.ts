@@ -129,8 +129,6 @@ export interface GroupState extends OwnershipRecord {
   failedResource?: string | undefined;
   /** In haresources mode, the back-off of a group that runs nowhere (haresources/retry-failed.ts). */
   retry?: GroupRetry | undefined;
-  /** How often a fault of both nodes has moved the group after a pause, and when it last did (common-fault.ts). */
-  faultMoves?: { readonly count: number; readonly lastUs: Microseconds } | undefined;
   /** In crm mode, since when the colocated resources have had no failure on the peer, or have not run there. */
   seenOnPeer?: { readonly healthySinceUs?: Microseconds; readonly idleSinceUs?: Microseconds } | undefined;
   /** Set while the group runs without a resource that neither node can start. `dueUs` is its next try. */
@@ -244,7 +242,6 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
     backOff: undefined,
     failedResource: undefined,
     retry: undefined,
-    faultMoves: undefined,
     seenOnPeer: undefined,
     partial: undefined,
     adoptedPart: undefined,

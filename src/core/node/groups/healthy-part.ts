@@ -1,9 +1,9 @@
 /** Decides whether a line of haresources stays on this node although one of its resources fails (common-fault.ts). */
 
 import { usPerSecond } from '../../base/types.ts';
+import { isPeerSick, isServiceAgent, nextTryUs } from '../common-fault.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeartbeat3Peer, type NodeState } from '../state.ts';
-import { isPeerSick, isServiceAgent, nextMoveUs } from './common-fault.ts';
 import type { GroupState } from './group-state.ts';
 import { isAddress } from './is-address.ts';
 import { failedGroupDelays } from './retry-delay.ts';
@@ -34,7 +34,7 @@ export function keepsHealthyPart(state: NodeState, group: GroupState, index: num
   if (group.snapshot.value === 'starting') return true;
   const hasRunWell =
     group.partial === undefined && (group.monitor.failingSinceUs ?? 0) > group.startedUs + healthyRunUs;
-  return !hasRunWell && state.nowUs < nextMoveUs(group, group.startedUs);
+  return !hasRunWell && state.nowUs < nextTryUs(state, group, group.startedUs);
 }
 
 /**

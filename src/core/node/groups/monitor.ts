@@ -36,13 +36,13 @@ import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { isDegraded, type OperationOutcome, type OperationResult } from '../agents.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
+import { countTry } from '../common-fault.ts';
 import type { Manager } from '../manager.ts';
 import { mayRunAtPeer, peerStatementOf } from '../ownership/facts.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { isMissing } from '../ping/carrier-view.ts';
 import { isPeerInStandby } from '../standby-state.ts';
 import type { NodeState } from '../state.ts';
-import { countMove } from './common-fault.ts';
 import { changeGroup, stopGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 import { isGivingAway } from './handover-phase.ts';
@@ -114,6 +114,23 @@ export function checkResourceNow(state: NodeState, group: GroupState, index: num
   if (group.ownership !== 'running' || group.unmanaged !== undefined || watch === undefined) return;
   watch.dueUs = state.nowUs;
   watch.resultCount = Math.max(watch.resultCount, 1);
+}
+
+/** Treats a running resource as if its monitor had failed, so that it is restarted and the failure counts. */
+export function failResource(
+  state: NodeState,
+  group: GroupState,
+  index: number,
+  reason: string,
+  manager: Manager,
+): void {
+  const intervalMs = intervalOf(state.options.monitoring, group.configuration, index);
+  const fields = fieldsOf(group, index, { outcome: 'failed', exitCode: 1, reason });
+  // The success of a monitor would cancel the recovery before it is planned.
+  const dueUs = intervalMs > 0 ? state.nowUs + intervalMs * usPerMs : undefined;
+  Object.assign(group.monitor.watches[index]!, { check: undefined, dueUs });
+  if (!manager.handleMonitorFailure(state, group, intervalMs, fields)) handleFailure(state, group, index, fields);
+  restartAfterRecheck(state, group);
 }
 
 /** Forgets the group's failures, and ends the alarms that it was given up or that the peer cannot take it. */
@@ -349,7 +366,7 @@ function handleFailure(state: NodeState, group: GroupState, index: number, field
   monitor.waits = (monitor.waits ?? 0) + 1;
   const isPeersTurn =
     monitor.waits > delayedRestartsMax && hasFailedAtPeer(state, group) && !keepsHealthyPart(state, group, index);
-  if (isPeersTurn) countMove(group, group.startedUs, state.nowUs);
+  if (isPeersTurn) countTry(state, group, group.startedUs);
   if (peerCanTake(state, group) || isPeersTurn) return giveUp(state, group);
   monitor.waitUntilUs = state.nowUs + pauseAfter(monitor.waits, failedGroupDelays);
   monitor.watches[index]!.dueUs = monitor.waitUntilUs;
@@ -433,7 +450,11 @@ function updateRunsNowhereAlarm(state: NodeState, group: GroupState): void {
 type Fields = Readonly<Record<string, string | number>>;
 
 /** Returns the fields of a log message about a check. `said` is the outcome. */
-function fieldsOf(group: GroupState, index: number, result: OperationResult): Fields {
+function fieldsOf(
+  group: GroupState,
+  index: number,
+  result: Pick<OperationResult, 'outcome' | 'exitCode' | 'reason'>,
+): Fields {
   const resource = group.configuration.resources[index]!.written;
   return {
     group: group.configuration.key,

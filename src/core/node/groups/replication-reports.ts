@@ -1,6 +1,8 @@
 /** Finds the name under which an agent reports its replication and its findings, and removes old reports. */
+
 import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { findingsAttribute } from '../../findings/report.ts';
+import { complaintAttribute } from '../../health/report.ts';
 import { replicationAttribute } from '../../replication/report.ts';
 import { changeAttribute } from '../attributes/attributes.ts';
 import type { NodeState } from '../state.ts';
@@ -15,6 +17,6 @@ export function forgetReplicationReports(state: NodeState, { configuration }: Gr
   const { hidden } = state.attributes;
   if (hidden.size === 0) return;
   for (const instance of configuration.resources.map(reportingNameOf))
-    for (const name of [replicationAttribute(instance), findingsAttribute(instance)])
+    for (const name of [replicationAttribute(instance), findingsAttribute(instance), complaintAttribute(instance)])
       if (hidden.has(name)) changeAttribute(state, { name });
 }

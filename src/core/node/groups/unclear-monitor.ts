@@ -2,10 +2,12 @@
  * Weighs a monitor's result against the health of the hosts. A failure on a stalled host counts as unknown for a while,
  * because a restart would stall too. A result that stays unknown on a healthy host becomes a failure.
  */
+
 import type { Problem } from '../../base/result.ts';
 import { usPerSecond } from '../../base/types.ts';
 import { hostHealthOf, isStall, sicknessOf } from '../../health/report.ts';
 import type { OperationOutcome } from '../agents.ts';
+import { isLeftHere } from '../common-fault.ts';
 import type { NodeState } from '../state.ts';
 import type { Watch, WatchState } from './monitor-state.ts';
 
@@ -35,7 +37,7 @@ export function weighResult(
   };
   const { unclear } = watch;
   const areBothSlow = isStall(own) && isStall(peer) && own?.stage === 'suspect' && peer?.stage === 'suspect';
-  if (areBothSlow || (unclear.wasSick && (!isSick || peer !== undefined))) unclear.sinceUs = nowUs;
+  if (areBothSlow || isLeftHere(state) || (unclear.wasSick && (!isSick || peer !== undefined))) unclear.sinceUs = nowUs;
   unclear.wasSick = isSick;
   const seconds = (nowUs - unclear.sinceUs) / usPerSecond;
   // If a restart has not made the result clear, another one would not either.

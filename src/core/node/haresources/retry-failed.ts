@@ -7,8 +7,8 @@
 import { pauseAfter } from '../../base/back-off.ts';
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
+import { countTry, isPeerSick, nextTryUs } from '../common-fault.ts';
 import { skipDelay } from '../groups/back-off.ts';
-import { countMove, isPeerSick, nextMoveUs } from '../groups/common-fault.ts';
 import { sendToGroup } from '../groups/group-driver.ts';
 import type { GroupRetry, GroupState } from '../groups/group-state.ts';
 import { clearMonitorFailures } from '../groups/monitor.ts';
@@ -42,10 +42,10 @@ export function settleFailedGroup(state: NodeState, group: GroupState): void {
   // Each return of the line to its data interrupts the services that the peer runs meanwhile.
   const isDamped = atPeer === 'running' && dataSideOf(state, group) === 'self' && retry.failures > 2;
   const dueUs = isDamped
-    ? nextMoveUs(group, retry.failedUs)
+    ? nextTryUs(state, group, retry.failedUs)
     : retry.failedUs + pauseAfter(retry.failures, failedGroupDelays);
   if (state.nowUs < dueUs) return arm(state.timers, `failed group ${group.key}`, dueUs);
-  if (isDamped) countMove(group, retry.failedUs, state.nowUs);
+  if (isDamped) countTry(state, group, retry.failedUs);
   forgetFailure(state, group, retry, 'group-retried');
 }
 

@@ -1,9 +1,9 @@
 /** Retries the resources without which a group runs, because neither node could start them (groups/healthy-part.ts). */
 import { pauseAfter } from '../../base/back-off.ts';
 import { arm } from '../../base/timers.ts';
+import { countTry, isPeerSick } from '../common-fault.ts';
 import { endBackOff } from '../groups/back-off.ts';
 import { clearLeftOut } from '../groups/change.ts';
-import { countMove, isPeerSick } from '../groups/common-fault.ts';
 import { stopGroup } from '../groups/group-driver.ts';
 import { type GroupState, isListSettled } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
@@ -27,7 +27,7 @@ export function settlePartialGroup(state: NodeState, group: GroupState): void {
   }
   if (ownership !== 'running' || group.leftOut.length === 0 || group.unmanaged !== undefined) return;
   if (partial.dueUs === undefined && isPeersTurn(state, group)) {
-    countMove(group, group.startedUs, state.nowUs);
+    countTry(state, group, group.startedUs);
     return stopGroup(state, group, 'failed');
   }
   const { dueUs = state.nowUs + pauseAfter(partial.failures, failedGroupDelays) } = partial;

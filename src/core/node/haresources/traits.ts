@@ -3,10 +3,23 @@
  * named difference between the two modes. In this mode each node reads its own haresources file, groups (its lines) are
  * independent of each other, and no resource outlives its daemon.
  */
+import { derived } from '../../base/derived.ts';
 import type { ManagerTraits } from '../manager-traits.ts';
+import type { NodeOptions } from '../settings.ts';
 import { isInStandby } from '../standby-state.ts';
 
 export const haresourcesTraits: ManagerTraits = {
+  services: derived(({ groups }: NodeOptions) =>
+    groups.map(({ key }) => ({
+      id: key,
+      keys: [key],
+      names: [key],
+      isDefault: true,
+      isRole: false,
+      together: [key],
+      ledgerKey: key,
+    })),
+  ),
   /** Unlike in crm mode, a running resource does not simply continue under a new name. */
   renamesRunningResources: false,
   /** A reload can move a resource from one line of haresources to another. */

@@ -7,5 +7,11 @@
 /** The resource must not run on that node. */
 export const checkBanAttribute = (resource: string): string => `#kept-off-${resource}`;
 
+/** The same, but an administrator's move ends it. */
+export const holdAttribute = (resource: string): string => checkBanAttribute(`held:${resource}`);
+
+export const banCauseIn = (attributes: ReadonlyMap<string, string>, resource: string): string | undefined =>
+  attributes.get(checkBanAttribute(resource)) ?? attributes.get(holdAttribute(resource));
+
 /** The resource stays on that node although a check fails there, because the other is no better. */
 export const checkStayAttribute = (resource: string): string => `#kept-on-${resource}`;

@@ -3,9 +3,8 @@
  * for example because a cable was pulled. A lost carrier moves every resource that is colocated with the address, so
  * those resources get the sentence too. So does a failing check.
  */
-import { checkListAttribute } from '../../checks/report.ts';
 import { noCarrierOf } from '../cluster-state/carrier.ts';
-import { checkBanAttribute, checkStayAttribute } from '../cluster-state/checks.ts';
+import { banCauseIn, checkStayAttribute } from '../cluster-state/checks.ts';
 import type { ClusterState, Primitive, Resource } from '../model.ts';
 import { primitivesOf, topLevelOf } from '../resource-queries.ts';
 
@@ -29,16 +28,17 @@ export function carrierSentences(cluster: ClusterState, resource: Resource): rea
   );
 }
 
-/** The same for the resources whose check in pairbeat.conf fails on a node, or has no result there. */
+/** The same for the resources that the arbiter keeps off a node, or leaves on one whose check fails. */
 export function checkSentences(cluster: ClusterState, resource: Resource): readonly string[] {
   const sentencesOf = (primitive: Primitive): string[] =>
     cluster.nodes.flatMap(({ name, attributes }) => {
-      const [ban, stay] = [checkBanAttribute, checkStayAttribute].map((nameOf) => attributes.get(nameOf(primitive.id)));
+      const [ban, stay] = [banCauseIn(attributes, primitive.id), attributes.get(checkStayAttribute(primitive.id))];
       const { id } = topLevelOf(primitive);
       if (ban !== undefined) return [`${id} is kept off ${name}: ${ban}.`];
       return stay === undefined ? [] : [`${id} has no better node to go to, although ${stay}.`];
     });
-  if (!cluster.nodes.some(({ attributes }) => attributes.has(checkListAttribute))) return [];
+  if (!cluster.nodes.some(({ attributes }) => [...attributes.keys()].some((name) => name.startsWith('#kept-'))))
+    return [];
   return [...colocatedWith(cluster, topLevelOf(resource))].flatMap(primitivesOf).flatMap(sentencesOf);
 }
 

@@ -93,7 +93,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     cause: 'its network device on {by} has lost its carrier or its network, or has only just come up',
     advice: 'Check the cable of {by} and the switch port at its other end.',
   },
-  check: { cause: '{cause}', advice: 'Repair what the check tests on {by}. Its line is in pairbeat.conf.' },
+  check: { cause: '{cause}', advice: 'Repair that on {by}. "pairbeat status" shows what else is needed.' },
   'old-data': {
     cause: 'its data on {node} may be older',
     advice: 'Run "pairbeat status" to see which host has the current data, and your choices.',

@@ -8,9 +8,9 @@
  */
 
 import { addScores, infinity } from '../../cib/values.ts';
-import { placementAttributes } from '../../health/placement.ts';
+import { promotedSuffix } from '../../config/crm-configuration.ts';
 import { noCarrierOf } from '../cluster-state/carrier.ts';
-import { checkBanAttribute } from '../cluster-state/checks.ts';
+import { banCauseIn } from '../cluster-state/checks.ts';
 import { pinReason } from '../cluster-state/pins.ts';
 import { agentPromotionScore } from '../cluster-state/promotion-score.ts';
 import { mayBeSkipped, withheldReason } from '../cluster-state/withheld.ts';
@@ -112,17 +112,13 @@ function addLockAndCarrierBans(primitive: Primitive, cluster: ClusterState, tabl
       table.ban(primitive, nodeIndex, { rule: 'no-carrier', by: node.name });
     const withheld = withheldReason(primitive, node);
     if (withheld !== undefined && !mayBeSkipped(primitive, cluster.nodes)) table.ban(primitive, nodeIndex, withheld);
-    const cause = node.attributes.get(checkBanAttribute(primitive.id));
-    if (cause !== undefined && primitive.options.unmanaged === undefined && !isHoldOverruled(cluster, node, cause))
-      table.ban(primitive, nodeIndex, { rule: 'check', by: node.name, fields: { cause } });
+    const clone = enclosingClone(primitive);
+    const cause = banCauseIn(node.attributes, clone ? `${primitive.name}${promotedSuffix}` : primitive.id);
+    if (cause === undefined || primitive.options.unmanaged !== undefined) continue;
+    const why: Reason = { rule: 'check', by: node.name, fields: { cause } };
+    if (clone === undefined) table.ban(primitive, nodeIndex, why);
+    else table.addForPromotion(clone, nodeIndex, -infinity, why);
   }
-}
-
-/** An administrator who moves a resource to a host that was sick need not wait for the end of its hold. */
-function isHoldOverruled({ locations }: ClusterState, node: Node, cause: string): boolean {
-  const hold = node.attributes.get(placementAttributes.hold);
-  if (hold === undefined || !cause.endsWith(hold)) return false;
-  return locations.some(({ id, scores }) => id.startsWith('cli-prefer-') && scores.get(node) === infinity);
 }
 
 /** Keeps a pinned primitive or promoted role off the other node, unless it may be on both at once. */

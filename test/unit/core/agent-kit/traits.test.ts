@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { mayCreateDevice, traitsOf } from '../../../../src/core/agent-kit/traits.ts';
-import { isServiceAgent } from '../../../../src/core/node/groups/common-fault.ts';
+import { isServiceAgent } from '../../../../src/core/node/common-fault.ts';
 
 const stock = (...types: string[]): string[] => types.map((type) => `ocf:heartbeat:${type}`);
 const exclusive = [

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { awaitsPeerCopy, publishDrbdReports } from '../../../../src/daemon/health/drbd-reports.ts';
+import { awaitsPeerCopy } from '../../../../src/core/node/recovery/complaint.ts';
+import { publishDrbdReports } from '../../../../src/daemon/health/drbd-reports.ts';
 import { procedureCapability } from '../../../../src/protocol/procedures.ts';
 import { drbdState } from '../../../support/drbd-states.ts';
 
@@ -35,7 +36,7 @@ function follow(
     },
   });
   const dueMs = states.map((words, at) => publishDrbdReports(partsAt(words, at) as never, waits)).at(-1);
-  return { values: Object.fromEntries(hidden), dueMs, awaitsPeerCopy: awaitsPeerCopy(node as never, group as never) };
+  return { values: Object.fromEntries(hidden), dueMs, awaitsPeerCopy: awaitsPeerCopy(hidden, group as never) };
 }
 
 const published = (resource: { kind: string }, capabilities?: string) => follow(resource, [inSync], capabilities);

@@ -91,9 +91,16 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     });
   }
 
-  const hang = (pair: VirtualPair, action: string): void => {
-    const fault = { kind: 'fault', node: 'node1', resource: 'web', action, result: 'hang', repeat: 'always' } as const;
-    pair.shared.faults.set(`node1.web.${action}`, fault);
+  const hang = (pair: VirtualPair, action: string, node = 'node1'): void => {
+    const fault = {
+      kind: 'fault',
+      node: node as Name,
+      resource: 'web',
+      action,
+      result: 'hang',
+      repeat: 'always',
+    } as const;
+    pair.shared.faults.set(`${node}.web.${action}`, fault);
   };
 
   it.each(['hungDisk', 'deadUnit', 'processes', 'memory'] as const)('fences a host with %s without a stop', (kind) =>
@@ -138,12 +145,13 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
   it.each([
     ['failedDisk', 'none', moved],
     ['hungDisk', 'device', fenced],
-  ] as const)('takes over from a peer with %s 45 s after its own relapse has ended', (kind, how, expected) =>
-    withPair(how, async (pair) => {
-      await relapse(pair, 'node2', 1);
-      expect(await endure(pair, 'node1', kind, 40)).toBe(untouched);
-      expect(await endure(pair, 'node1', kind, 30)).toBe(expected);
-    }),
+  ] as const)(
+    'takes over at once from a peer with %s, although its own relapse has just ended',
+    (kind, how, expected) =>
+      withPair(how, async (pair) => {
+        await relapse(pair, 'node2', 1);
+        expect(await endure(pair, 'node1', kind, 30)).toBe(expected);
+      }),
   );
 
   it.each([
@@ -183,20 +191,47 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       expect(await endure(pair, 'node2', undefined, 25)).toBe(fenced);
     }));
 
-  it('stops moving a service whose disk fails on each host in turn', () =>
-    withPair(
-      'none',
-      async (pair) => {
-        const places = ['node1'];
-        await pair.within(600_000, () => {
-          for (const node of nodeNames) probeOf(pair, node).kind = holders(pair) === node ? 'failedDisk' : undefined;
-          if (holders(pair) !== '' && holders(pair) !== places.at(-1)) places.push(holders(pair));
-          return false;
-        });
-        expect(places).toEqual(['node1', 'node2', 'node1', 'node2', 'node1', 'node2']);
-      },
-      false,
-    ));
+  it.each([
+    ['failedDisk', 'none'],
+    ['memory', 'none'],
+    ['hungDisk', 'device'],
+  ] as const)('moves a service twice at once, and then after 10 and 20 minutes, if %s follows it', (kind, how) =>
+    withPair(how, async (pair) => {
+      const minutes: number[] = [];
+      let place = 'node1';
+      for (let second = 0; second < 2100; second += 5) {
+        for (const node of nodeNames) probeOf(pair, node).kind = holders(pair) === node ? kind : undefined;
+        if (kind === 'hungDisk') hang(pair, 'monitor', place);
+        for (const node of nodeNames) if (pair.services.get(node)?.hasEnded !== false) await pair.start(node);
+        await pair.pass(5000);
+        if (holders(pair) === '' || holders(pair) === place) continue;
+        pair.shared.faults.clear();
+        place = holders(pair);
+        minutes.push(second / 60);
+      }
+      expect(minutes.map((minute) => Math.round(minute / 5) * 5)).toEqual([0, 0, 10, 30]);
+    }),
+  );
+
+  it('names the wait and the command that ends it, on both nodes', () =>
+    withPair('device', async (pair) => {
+      for (const node of ['node1', 'node2'] as const) {
+        await endure(pair, node, 'failedDisk', 25);
+        await endure(pair, node, undefined, 5);
+      }
+      expect((await pairbeat(pair, 'node2', 'status')).out).toMatch(/Faults have moved \S+ 2 times. For 10 min/);
+      expect(await endure(pair, 'node1', 'failedDisk', 70)).toBe(untouched);
+      const group = mode === 'crm' ? 'web' : 'OCF::Recorder::web';
+      for (const node of nodeNames)
+        expect((await statusOn(pair, node)).cluster?.verdict.reasons).toContainEqual(
+          expect.objectContaining({
+            text: expect.stringContaining(`${group} moves in 9 min at the earliest`),
+            advice: expect.stringContaining(`"pairbeat cleanup ${group}" on node2`),
+          }),
+        );
+      await must(pair, 'cleanup', group);
+      expect(await endure(pair, 'node1', 'failedDisk', 5)).toBe(moved);
+    }));
 
   it.each([
     ['hangs', 'device', fenced],
@@ -292,16 +327,15 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       expect(await endure(pair, 'node2', undefined, 35)).toBe(fenced);
     }));
 
-  it('does not pass a service back that has exhausted both hosts in turn', () =>
-    withPair(
-      'none',
-      async (pair) => {
-        expect(await endure(pair, 'node1', 'memory', 40)).toBe(moved);
-        await endure(pair, 'node2', 'memory', 30);
-        expect(await endure(pair, 'node1', undefined, 80)).toBe(moved);
-      },
-      false,
-    ));
+  if (mode === 'crm')
+    it('keeps the hold in spite of a forgotten move, which a new one ends', () =>
+      withPair('device', async (pair) => {
+        await crm(pair, 'node1', ['configure', 'location', 'cli-prefer-web', 'web', 'role=Started', 'inf:', 'node1']);
+        await endure(pair, 'node1', 'failedDisk', 25);
+        expect(await endure(pair, 'node1', undefined, 20)).toBe(moved);
+        await must(pair, 'move', 'node1');
+        expect(holders(pair)).toBe('node1');
+      }));
 
   if (mode === 'crm')
     it.each([

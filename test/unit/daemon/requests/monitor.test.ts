@@ -1,6 +1,7 @@
 /** What the monitor of the requests publishes about a unit that does not answer, in simulated time. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { findingsAttribute, startingAttribute } from '../../../../src/core/findings/report.ts';
+import { complaintAttribute } from '../../../../src/core/health/report.ts';
 import { RequestMonitor } from '../../../../src/daemon/requests/monitor.ts';
 import type { ServicePrograms } from '../../../../src/daemon/requests/programs.ts';
 import type { Operation } from '../../../../src/ports/agents.ts';
@@ -23,11 +24,9 @@ function silentUnit(isHeld = false) {
   };
   const monitor = new RequestMonitor({
     node: () => ({ ...node, groups }),
-    model: () => undefined,
     nowMs: () => Date.now(),
     programs: programs as ServicePrograms,
     publish: (name, value) => void published.set(name, value),
-    setChecks() {},
     log: { write() {} } as never,
   });
   /** Returns the attribute for a start, and the findings. */
@@ -39,7 +38,8 @@ function silentUnit(isHeld = false) {
     return [startingAttribute, findingsAttribute].map((attribute) => published.get(attribute('systemd::shop')));
   };
   const resource = groups[0]!.configuration.resources[0]!;
-  return { after, start: () => monitor.beforeOperation({ id: 1, action: 'start', resource } as Operation) };
+  const complaint = () => published.get(complaintAttribute('systemd::shop'));
+  return { after, complaint, start: () => monitor.beforeOperation({ id: 1, action: 'start', resource } as Operation) };
 }
 
 it('publishes a start instead of an outage, until the start is no longer recent', async () => {
@@ -55,5 +55,14 @@ it('publishes an outage of a unit that it has not seen start, with the clients a
   expect(await silentUnit(true).after(130)).toEqual([
     undefined,
     expect.stringMatching(/^outage: .*only without its clients/),
+  ]);
+});
+
+it('complains about a lasting outage, unless the clients are its cause', async () => {
+  const units = [silentUnit(), silentUnit(true)];
+  for (const { after } of units) await after(130);
+  expect(units.map(({ complaint }) => complaint())).toEqual([
+    expect.stringMatching(/8000.*no answer.*"now"/),
+    undefined,
   ]);
 });

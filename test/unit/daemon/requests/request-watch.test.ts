@@ -1,4 +1,4 @@
-/** When a failing request restarts or moves a unit, in simulated time. */
+/** When a failing request leads to a complaint, in simulated time. The first one is answered with a restart. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { AddressedRequest, RequestFailure } from '../../../../src/core/network/client-request.ts';
 import { RequestWatch, type WatchParts } from '../../../../src/daemon/requests/request-watch.ts';
@@ -31,9 +31,6 @@ function service(changes: Partial<AddressedRequest> = {}) {
     sample: inState('S'),
     isProxyAlive: async () => false,
     tryWithoutClients: trial('fails'),
-    isHostSick: () => false,
-    mayRestart: () => true,
-    mayMove: () => true,
   };
   const watch = new RequestWatch(parts);
   /** Returns what happened in this time. */
@@ -45,8 +42,8 @@ function service(changes: Partial<AddressedRequest> = {}) {
       await vi.advanceTimersByTimeAsync(10);
       const shown = watch.isStarting ? 'starting' : watch.failingFor() && 'down';
       if (shown !== undefined && !events.includes(shown)) events.push(shown);
-      if (watch.wantsRestart) events.push(watch.noteStop() ? 'hard restart' : 'restart');
-      if (watch.givenUp !== undefined && !events.includes('move')) events.push('move');
+      if (watch.complaint?.restart === 'now') events.push(watch.noteStop() ? 'hard restart' : 'restart');
+      else if (watch.complaint !== undefined && !events.includes('move')) events.push('move');
       await vi.advanceTimersByTimeAsync(Math.max(1000, delayMs) - 10);
     }
     return events;
@@ -58,7 +55,6 @@ it.each<[string, number, Partial<WatchParts>, string[], Partial<AddressedRequest
   ['a hang', 20, { send: hangs }, ['down', 'hard restart']],
   ['an error that a restart does not end', 30, { send: errs }, ['down', 'restart', 'move']],
   ['an error for an hour', 3600, { send: errs }, ['down', 'restart', 'move']],
-  ['an error just below the failure threshold', 30, { send: errs, mayRestart: () => false }, ['down', 'move']],
   [
     'a stopped process that the kernel connects to',
     20,
@@ -66,7 +62,6 @@ it.each<[string, number, Partial<WatchParts>, string[], Partial<AddressedRequest
     ['down', 'hard restart'],
     { url: 'tcp://192.0.2.1:1' },
   ],
-  ['an error beside an unready peer', 60, { send: errs, mayMove: () => false }, ['down', 'restart']],
   ['silence of a unit without a sample', 120, { send: hangs, sample: inState('') }, ['down']],
   ['one lost request', 600, { send: vi.fn(passes).mockImplementationOnce(hangs) }, []],
   ['slow answers', 1800, { send: answer(8000) }, []],
@@ -83,14 +78,12 @@ it.each<[string, number, Partial<WatchParts>, string[], Partial<AddressedRequest
   ['a stopped process with clients', 20, { ...held, sample: inState('ST') }, ['down', 'hard restart']],
   ['load that ends without the clients', 3600, { ...held, sample: inState('SR') }, ['down']],
   ['an error that ends without the clients', 3600, { ...held, send: errs }, ['down']],
-  ['clients just below the failure threshold', 3600, { ...held, mayRestart: () => false }, ['down']],
   [
     'a hang that outlasts a long trial',
     50,
     { send: hangs, tryWithoutClients: trial('fails', 5000) },
     ['down', 'hard restart', 'move'],
   ],
-  ['a sick host', 600, { send: errs, isHostSick: () => true }, ['down']],
   ['a proxy whose backends hang', 600, { send: hangs, isProxyAlive: async () => true }, ['down'], { accepts: 'proxy' }],
   ['a proxy that hangs itself', 20, { send: hangs }, ['down', 'hard restart'], { accepts: 'proxy' }],
 ])('reacts to %s', async (_name, seconds, world, events, request = {}) => {
@@ -98,7 +91,7 @@ it.each<[string, number, Partial<WatchParts>, string[], Partial<AddressedRequest
   expect(await run(20)).toEqual([]);
   expect(await run(seconds, world)).toEqual(events);
   await run(10, { send: passes, sample: inState('S') });
-  expect([watch.failingFor(), watch.givenUp]).toEqual([undefined, undefined]);
+  expect([watch.failingFor(), watch.complaint]).toEqual([undefined, undefined]);
 });
 
 it('waits for a slow start, also after its own restart', async () => {
@@ -111,7 +104,6 @@ it('waits for a slow start, also after its own restart', async () => {
 it.each<[string, Partial<WatchParts>, number]>([
   ['answers slowly', { send: answer(8000) }, 0],
   ['waits for the disk', { send: hangs, sample: inState('D') }, 0],
-  ['can be neither restarted nor moved', { send: errs, mayRestart: () => false, mayMove: () => false }, 0],
   ['is restarted once, and then given up', { send: errs }, 2],
 ])('drops clients only in place of a recovery, if the unit %s', async (_name, world, count) => {
   const tryWithoutClients = vi.fn(trial('fails'));
@@ -153,36 +145,18 @@ it('does not report a start after the first answer, or after a restart for an ou
   expect(await run(5)).toEqual(['down']);
 });
 
-it('keeps a unit away while the peer fails alike, and forgets that when the peer passes', async () => {
+it.each([
+  [errs, 'never'],
+  [hangs, 'later'],
+])('says whether another restart may help, until the unit has run on the peer', async (send, restart) => {
   const { watch, run } = service();
-  await run(40, { send: errs });
-  watch.rest({ kind: 'givenUp', cause: 'status 500' });
-  expect(watch.givenUp).toMatchObject({ isShared: true });
-  watch.rest({ kind: 'passing' });
-  expect(watch.givenUp).toBeUndefined();
-});
-
-it('tries again after a growing pause while the peer keeps failing', async () => {
-  const { watch, run } = service();
-  for (const minutes of [10, 20]) {
-    await run(40, { send: errs });
-    let waited = 0;
-    for (; watch.givenUp !== undefined && waited < 60; waited += 1) {
-      await vi.advanceTimersByTimeAsync(60_000);
-      watch.rest({ kind: 'givenUp', cause: 'status 500' });
-    }
-    expect(waited).toBe(minutes);
-  }
-});
-
-it('keeps a unit away that works on the peer, until it fails there too', async () => {
-  const { watch, run } = service();
-  await run(40, { send: errs });
-  watch.rest({ kind: 'failing', cause: 'refused' });
-  watch.rest({ kind: 'passing' });
-  expect(watch.givenUp).toMatchObject({ isShared: false });
-  watch.rest({ kind: 'givenUp', cause: 'refused' });
-  expect(watch.givenUp).toBeUndefined();
+  await run(20);
+  await run(40, { send });
+  expect(watch.complaint).toMatchObject({ restart });
+  watch.noteStop();
+  watch.rest(true);
+  expect(watch.complaint).toBeUndefined();
+  expect(await run(125)).toContainEqual(expect.stringContaining('restart'));
 });
 
 it('does not take the work of answering with errors for load', async () => {

@@ -1,34 +1,43 @@
 import { writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createRecovery } from '../../../../src/core/node/recovery/recovery-state.ts';
 import { CopyAfterStop, copyMsMax } from '../../../../src/daemon/units/copy-after-stop.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+import { nodeWith } from '../../core/node/node-changes.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 const unit = { kind: 'call', type: 'systemd:mosquitto', args: ['mosquitto'], written: 'mosquitto' };
-const sickness = JSON.stringify({ kind: 'hungDisk', cause: 'The disk hangs', stage: 'sick' });
+const isOn = { '#host-failover': '1 on stored' };
+const has = (stage: string) => ({ '#host-sickness': JSON.stringify({ kind: 'failedDisk', cause: 'it fails', stage }) });
 
-function stop({ node = {}, attributes = {}, operation = {}, outcome = 'done', hasPaths = true } = {}) {
+function stop({
+  node = {},
+  own = {},
+  theirs = {},
+  failures = [] as object[],
+  operation = {},
+  outcome = 'done',
+  hasPaths = true,
+} = {}) {
   const haDir = temporaryDirectory();
   if (hasPaths) writeFileSync(`${haDir}/files.json`, '');
   const copies: { resolve(value: unknown): void; reject(error: Error): void }[] = [];
-  const state = {
-    nowUs: 1e9,
-    options: { peer: 'node2' },
-    crm: { failures: [{ lastUs: 0 }] },
-    peer: { presence: 'up' },
-    attributes: { own: new Map(), hidden: new Map(), peerHidden: new Map(), ...attributes },
-    ...node,
-  };
+  const state = nodeWith({ groups: { mosquitto: { is: 'stopping' }, db: {} } }, node);
+  state.attributes.incoming = { generation: state.peer.generation, upTo: 1 };
+  state.recovery = createRecovery();
+  state.attributes.peerHidden = new Map(Object.entries({ ...isOn, ...theirs }));
+  for (const [name, value] of Object.entries({ ...isOn, ...own })) state.attributes.hidden.set(name, value);
+  Object.assign(state.crm!, { failures });
   const part = new CopyAfterStop({
-    node: () => state as never,
+    node: () => state,
     directories: { haDir } as never,
     performStep: () => new Promise((resolve, reject) => copies.push({ resolve, reject })),
   });
   const deliver = vi.fn();
   const again = (): void => {
-    part.beforeOperation({ id: 7, action: 'stop', resource: unit, ...operation } as never);
+    part.beforeOperation({ id: 7, action: 'stop', group: 'mosquitto', resource: unit, ...operation } as never);
     part.afterResult({ id: 7, outcome } as never, deliver);
   };
   again();
@@ -63,23 +72,19 @@ it.each([
   ['a start', { operation: { action: 'start' } }],
   ['a deleted resource', { operation: { isDeleted: true } }],
   ['an address', { operation: { resource: { ...unit, type: 'ocf:heartbeat:IPaddr2' } } }],
-  ['the recovery from a failure', { node: { crm: { failures: [{ lastUs: 1e9 - 1 }] } } }],
-  ['a lost peer', { node: { peer: { presence: 'dead' } } }],
-  ['a sick host', { attributes: { hidden: new Map([['#host-sickness', sickness]]) } }],
-  ['a sick peer', { attributes: { peerHidden: new Map([['#host-sickness', sickness]]) } }],
-  [
-    'a failing check',
-    {
-      attributes: {
-        own: new Map([
-          ['#checks', '[web]'],
-          ['#check-web', '{"state":"failing","weight":0}'],
-        ]),
-      },
-    },
-  ],
-  ['haresources mode', { node: { crm: undefined } }],
+  ['the recovery from its failure', { failures: [{ resource: 'mosquitto', isPresent: true }] }],
+  ['a lost peer', { node: { peer: { presence: 'silent' } } }],
+  ['the rescue from a sick host', { own: has('sick'), theirs: { '#host-relief': 'move' } }],
 ])('copies nothing, and delays nothing, for %s', (_name, situation) => {
   const { copies, deliver } = stop(situation);
   expect([copies.length, deliver.mock.calls]).toEqual([0, [[false]]]);
+});
+
+it.each([
+  ['another resource has failed', { failures: [{ resource: 'db', isPresent: true }] }],
+  ['the unit has just recovered', { failures: [{ resource: 'mosquitto', lastUs: 1e9 }] }],
+  ['this host is suspect', { own: has('suspect') }],
+  ['the peer has just been sick', { theirs: has('recovering') }],
+])('copies after a planned stop, although %s', (_name, situation) => {
+  expect(stop(situation).copies).toHaveLength(1);
 });

@@ -1,7 +1,7 @@
 /** A server that cannot create sessions or cannot start, and what the manager reports then. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { ocf } from '../../../../resource-agents/context.ts';
-import type { HostHealth } from '../../../../src/core/health/report.ts';
+import { complaintAttribute, type HostHealth } from '../../../../src/core/health/report.ts';
 import { resultOf } from '../../../../src/postgresql/manager/main.ts';
 import { Adapters } from '../../../simulation/postgresql/adapters.ts';
 import type { SimulatedNode } from '../../../simulation/postgresql/node.ts';
@@ -35,26 +35,30 @@ async function monitorAfter(seconds: number, node: SimulatedNode) {
 }
 
 describe('a primary that cannot create sessions', () => {
-  it('fails when that lasts, but not if the shortage has followed the role', async () => {
+  const complaintOf = async (seconds: number, node: SimulatedNode) => {
+    expect(await monitorAfter(seconds, node)).toBe(node === a ? ocf.promoted : ocf.success);
+    return node.daemon.attributes.get(complaintAttribute(node.facts.name));
+  };
+
+  it('complains when that lasts, and no longer when it has ended', async () => {
     const fault = exhaust(a);
-    expect([await monitorAfter(5, a), await monitorAfter(15, a)]).toEqual([ocf.promoted, ocf.generic]);
-    await a.run('demote');
+    expect([await complaintOf(5, a), await complaintOf(15, a)]).toEqual([
+      undefined,
+      expect.stringContaining('sessions'),
+    ]);
     fault.mockRestore();
-    await b.run('promote');
-    exhaust(b);
-    expect(await monitorAfter(120, b)).toBe(ocf.promoted);
-    expect(b.report.state).toBe('synchronous');
+    expect(await complaintOf(5, a)).toBeUndefined();
   });
 
-  it.each<[string, () => unknown]>([
-    ['the health failover is off', () => (health = { isFailoverOn: false })],
-    ['the replica has the same trouble', () => exhaust(b)],
-    ['the replica is stopped', () => b.reboot()],
-    ["the peer's host is sick", () => (health = { ...health, peer: { kind: 'memory', cause: '', stage: 'sick' } })],
-  ])('stays if %s', async (_, cause) => {
-    cause();
+  it('has a replica that complains at once about the same trouble', async () => {
+    exhaust(b);
+    expect(await complaintOf(3, b)).toContain('sessions');
+  });
+
+  it('does not complain if the health failover is off', async () => {
+    health = { isFailoverOn: false };
     exhaust(a);
-    expect(await monitorAfter(60, a)).toBe(ocf.promoted);
+    expect(await complaintOf(60, a)).toBeUndefined();
   });
 });
 

@@ -37,7 +37,15 @@ describe('a check without a weight', () => {
     expect(publish(pair, 'node1').run(20_000).states).toBe(moved);
   });
 
-  it.each(['failing', 'unknown', 'recovering'] as const)('moves nothing while it is %s on the peer', (state) => {
+  it('moves its group to a peer within its hold, unless the check has failed on both nodes at once', () => {
+    const [failing, recovering] = [{ state: 'failing' }, { state: 'recovering' }] as const;
+    expect(publish(publish(settled(), 'node2', recovering), 'node1', failing).states).toBe(moved);
+    const pair = publish(publish(settled(), 'node2', failing), 'node1', failing);
+    expect(publish(pair, 'node2', recovering).run(20_000).operations).toEqual([]);
+    expect(publish(pair, 'node2').states).toBe(moved);
+  });
+
+  it.each(['failing', 'unknown'] as const)('moves nothing while it is %s on the peer', (state) => {
     const pair = publish(publish(settled(), 'node2', { state }), 'node1', { state: 'failing' }).run(20_000);
     expect(pair.operations).toEqual([]);
     expect(publish(pair, 'node2').states).toBe(moved);

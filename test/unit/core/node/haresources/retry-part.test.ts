@@ -1,7 +1,7 @@
 /** The last resource of a line cannot start on either node, while the service before it is healthy. */
 import { expect, it } from 'vitest';
-import { countMove, nextMoveUs } from '../../../../../src/core/node/groups/common-fault.ts';
-import { createGroup } from '../../../../../src/core/node/groups/group-state.ts';
+import { countTry, nextTryUs } from '../../../../../src/core/node/common-fault.ts';
+import { situation } from '../groups/situation.ts';
 import { resourceOf, vip, wordsOf } from '../lone-node.ts';
 import { TwoNodes } from '../two-nodes.ts';
 
@@ -30,17 +30,18 @@ it('keeps no file system without its service', () => {
 });
 
 it('doubles the pause up to a day, and begins anew for a later fault', () => {
-  const group = createGroup(vip, 1);
+  const [state, group] = situation({ vip: {} });
   let sinceUs = 0;
   const minutes = Array.from({ length: 10 }, () => {
-    const pauseUs = nextMoveUs(group, sinceUs) - sinceUs;
-    countMove(group, sinceUs, sinceUs + pauseUs);
+    const pauseUs = nextTryUs(state, group, sinceUs) - sinceUs;
+    state.nowUs = sinceUs + pauseUs;
+    countTry(state, group, sinceUs);
     // The other node then pauses for just as long.
     sinceUs += 2 * pauseUs;
     return (60 * pauseUs) / hourUs;
   });
   expect(minutes).toEqual([10, 20, 40, 80, 160, 320, 640, 1280, 1440, 1440]);
-  expect(nextMoveUs(group, 1000 * hourUs)).toBe(1000 * hourUs + hourUs / 6);
+  expect(nextTryUs(state, group, 1000 * hourUs)).toBe(1000 * hourUs + hourUs / 6);
 });
 
 it.each<[string, (pair: TwoNodes) => unknown]>([

@@ -1,17 +1,20 @@
-/** node1 decides about its peer node2, by the rules of docs/reference/sick-hosts.md. */
+/** node1 decides about its peer node2, from its status and with the arbiter (docs/reference/recovery.md). */
 import { describe, expect, it } from 'vitest';
 import {
+  fitnessAttribute,
   reliefAttribute,
   type Sickness,
   type Symptom,
   settingAttribute,
   sicknessAttribute,
 } from '../../../../src/core/health/report.ts';
+import { managerOf } from '../../../../src/core/node/managers.ts';
 import type { OwnershipState } from '../../../../src/core/node/ownership/ownership-state.ts';
+import { settleRecovery } from '../../../../src/core/node/recovery/cases.ts';
 import type { NodeState } from '../../../../src/core/node/state.ts';
 import { replicationAttribute } from '../../../../src/core/replication/report.ts';
 import { heldAttribute } from '../../../../src/core/volume/report.ts';
-import { ReliefDecision } from '../../../../src/daemon/health/relief.ts';
+import { fitnessIn } from '../../../../src/daemon/health/fitness.ts';
 import type { ClusterModel } from '../../../../src/protocol/cluster-model.ts';
 import type { GroupSituation } from '../../core/node/groups/situation.ts';
 import { type Change, nodeWith, noFencing, silent } from '../../core/node/node-changes.ts';
@@ -52,47 +55,50 @@ function nodeIn({ own, peer, groups = { web: running }, change = {} }: Scene): N
   const entriesOf = (attributes?: Attributes) => Object.entries({ [settingAttribute]: '1 on stored', ...attributes });
   for (const [name, value] of entriesOf(own)) node.attributes.hidden.set(name, value);
   node.attributes.peerHidden = new Map(entriesOf(peer));
+  node.attributes.incoming = { generation: node.peer.generation, upTo: 1 };
   return node;
 }
 
 function modelOf({ groups }: NodeState, { blocked = [], unmanaged, hasNoStatus }: Scene): ClusterModel | undefined {
-  const resources = groups.map(({ key }) => ({
+  const resources = groups.map(({ key, ownership }) => ({
     key,
     managed: key !== unmanaged,
     shouldRun: true,
+    servingOn: ownership === 'running' ? ['node1'] : [],
     on: {},
     survivesLossOf: { node2: { answer: blocked.includes(key) ? 'no' : 'yes' } },
   }));
   return hasNoStatus ? undefined : ({ resources } as unknown as ClusterModel);
 }
 
-/** Updates one decision with each scene at its time in milliseconds. */
+/** Gives the arbiter each scene at its time in milliseconds. */
 function follow(scenes: Readonly<Record<number, Scene>>) {
-  let current: Scene = {};
+  let recovery: NodeState['recovery'];
   let judged: NodeState | undefined;
-  const decision = new ReliefDecision((node) => {
-    judged = node;
-    return modelOf(node, current);
-  });
   const reliefs = Object.entries(scenes).map(([ms, scene]) => {
-    current = scene;
-    return decision.update(nodeIn(scene), Number(ms)) ?? 'nothing';
+    const node = Object.assign(nodeIn(scene), { nowUs: Number(ms) * 1000 }, recovery && { recovery });
+    const parts = {
+      modelOf(asked: NodeState) {
+        judged = asked;
+        return modelOf(asked, scene);
+      },
+    };
+    node.attributes.hidden.set(fitnessAttribute, JSON.stringify(fitnessIn(node, parts, true)));
+    settleRecovery(node, managerOf(node));
+    ({ recovery } = node);
+    const relief = node.attributes.hidden.get(reliefAttribute) ?? 'nothing';
+    return relief === 'keep' && scene.peer !== undefined ? 'nothing' : relief;
   });
-  return { decision, reliefs, judged };
+  return { reliefs, judged };
 }
 
 const reliefs = (scenes: Readonly<Record<number, Scene>>): string[] => follow(scenes).reliefs;
-/** Returns the decision after the scene has lasted for 5 s. */
-const confirmed = (scene: Scene): string | undefined => reliefs({ 0: scene, 5000: scene })[1];
+const confirmed = (scene: Scene): string | undefined => reliefs({ 0: scene })[0];
 
 describe('the healthy node', () => {
-  it('acts when its peer has been sick for 5 s', () => {
-    expect(reliefs({ 0: {}, 9000: hung, 13999: hung, 14000: hung })).toEqual([
-      'nothing',
-      'nothing',
-      'nothing',
-      'fence',
-    ]);
+  it('acts as soon as its peer is sick, even if it has just been sick itself', () => {
+    expect(reliefs({ 0: {}, 9000: hung })).toEqual(['nothing', 'fence']);
+    expect(confirmed({ ...hung, own: has('hungDisk', 'recovering') })).toBe('fence');
   });
 
   it.each<[string, Scene]>([
@@ -101,9 +107,11 @@ describe('the healthy node', () => {
     ['its own probes are late', { ...hung, own: has('hungDisk', 'suspect') }],
     ['it is sick too', { ...hung, own: has('hungDisk') }],
     ['health-failover is off', { ...hung, own: switchedOff }],
-    ['the sickness has followed the services', { peer: { ...has('memory'), [reliefAttribute]: 'stay' } }],
     ['it could run no service of its peer', { ...hung, blocked: ['web'] }],
-    ['it could run only a stopped service', { ...hung, groups: { web: running, db: {} }, blocked: ['web'] }],
+    [
+      'it could run only its own service',
+      { ...hung, groups: { web: running, db: { is: 'running' } }, blocked: ['web'] },
+    ],
     ['another resource is unmanaged', { ...hung, groups: { web: running, db: {} }, unmanaged: 'db' }],
     ['it has no status yet', { ...hung, hasNoStatus: true }],
   ])('does nothing while %s', (_, scene) => expect(confirmed(scene)).toBe('nothing'));
@@ -114,22 +122,14 @@ describe('the healthy node', () => {
 
   const stalled: Scene = { ...hung, own: has('hungDisk', 'suspect') };
 
-  it('counts the 5 s again after a short stall of its own', () => {
-    const decided = reliefs({ 0: hung, 1000: stalled, 12999: hung, 17998: hung, 17999: hung });
-    expect(decided.indexOf('fence')).toBe(4);
+  it('waits 5 s after a short stall of its own', () => {
+    const decided = reliefs({ 1000: stalled, 12999: hung, 17998: hung, 17999: hung });
+    expect(decided.indexOf('fence')).toBe(3);
   });
 
-  it('waits 45 s more after a stall of its own that has lasted for 12 s', () => {
-    const decided = reliefs({
-      0: stalled,
-      6000: stalled,
-      12000: hung,
-      56999: hung,
-      57000: hung,
-      61999: hung,
-      62000: hung,
-    });
-    expect(decided.indexOf('fence')).toBe(6);
+  it('waits 45 s after a stall that both hosts have had for 12 s', () => {
+    const decided = reliefs({ 0: stalled, 6000: stalled, 12000: hung, 56999: hung, 57000: hung });
+    expect(decided.indexOf('fence')).toBe(4);
   });
 });
 
@@ -151,22 +151,22 @@ describe('a sick active host', () => {
   });
 
   it('is fenced if its stops take 10 s', () => {
-    const decided = reliefs({ 0: failed, 5000: failed, 14999: failed, 15000: failed });
-    expect(decided).toEqual(['nothing', 'move', 'move', 'move fence']);
+    const decided = reliefs({ 5000: failed, 14999: failed, 15000: failed });
+    expect(decided).toEqual(['move', 'move', 'move fence']);
   });
 
   it('has unlimited time for its stops without fencing', () => {
     const scene = { ...failed, change: noFencing };
-    expect(reliefs({ 0: scene, 5000: scene, 60000: scene })).toEqual(['nothing', 'move', 'move']);
+    expect(reliefs({ 5000: scene, 60000: scene })).toEqual(['move', 'move']);
   });
 
-  it('keeps the time for its stops if its symptom changes', () => {
-    expect(reliefs({ 0: failed, 5000: failed, 6000: hung, 15000: hung }).slice(2)).toEqual(['move', 'move fence']);
+  it('is fenced at once if a new symptom keeps its stops from working', () => {
+    expect(reliefs({ 5000: failed, 6000: hung })).toEqual(['move', 'fence']);
   });
 
   it('is left alone once it has stopped everything', () => {
-    const stopped = { ...failed, groups: { web: {} } };
-    expect(reliefs({ 0: failed, 5000: failed, 6000: stopped })).toEqual(['nothing', 'move', 'nothing']);
+    const stopped = { ...failed, groups: { web: { is: 'starting' } } } as const;
+    expect(reliefs({ 5000: failed, 6000: stopped })).toEqual(['move', 'nothing']);
   });
 
   it.each<[OwnershipState, string]>([
@@ -174,8 +174,8 @@ describe('a sick active host', () => {
     ['stopping', 'move fence'],
   ])('whose resource was %s while it could not follow gets "%s" when it can', (ownership, expected) => {
     const blocked = { ...failed, groups: { web: atPeer(ownership) }, blocked: ['web'] };
-    const decided = reliefs({ 0: failed, 5000: failed, 15000: blocked, 16000: failed });
-    expect(decided.slice(2)).toEqual(['move', expected]);
+    const decided = reliefs({ 5000: failed, 15000: blocked, 16000: failed });
+    expect(decided.slice(1)).toEqual(['move', expected]);
   });
 
   it('is fenced beside a silent systemd only if a unit must start or stop', () => {
@@ -193,6 +193,18 @@ describe('a sick passive host', () => {
     ['is stuck in the start of an instance', atPeer('starting', clone), 'fence'],
     ['is stuck in the stop of an instance', atPeer('stopping', clone), 'fence'],
   ])('that %s gets "%s"', (_, web, expected) => expect(confirmed({ ...hung, groups: { web } })).toBe(expected));
+
+  it('is fenced if a service that this node could run has not started for 10 s', () => {
+    const [waiting, busy] = [{ web: {} }, { web: {}, db: { is: 'starting' } }] as const;
+    const after10s = (scene: Scene) => reliefs({ 0: scene, 9999: scene, 10000: scene }).join();
+    expect(after10s({ ...hung, groups: waiting })).toBe('move,move,move fence');
+    for (const scene of [
+      { ...hung, groups: busy },
+      { ...hung, groups: waiting, blocked: ['web'] },
+      sick('systemd', { groups: waiting }),
+    ])
+      expect(after10s(scene)).toBe('nothing,nothing,nothing');
+  });
 
   const drbd = (state: string, holdsWrites: boolean): Attributes => ({
     [replicationAttribute(volume)]: `state=${state} role=primary`,
@@ -250,45 +262,16 @@ describe('the status that shows whether this node could serve', () => {
 });
 
 describe('a host that was fenced', () => {
-  const fenced = { 0: hung, 5000: hung };
-
   it('gets no resource until it has been back for 45 s', () => {
-    const decided = reliefs({ ...fenced, 6000: { change: silent }, 30000: { change: silent }, 74999: {}, 75000: {} });
-    expect(decided.slice(2)).toEqual(['keep', 'keep', 'keep', 'nothing']);
-  });
-
-  it('has no longer hold because its fencing took time', () => {
-    expect(reliefs({ ...fenced, 6000: hung, 50999: {}, 51000: {} }).slice(2)).toEqual(['fence', 'keep', 'nothing']);
-  });
-
-  it.each([
-    [649_999, 600_000],
-    [650_000, 45_000],
-  ])('and is fenced again at %i ms, gets no resource for %i ms', (againMs, holdMs) => {
-    const relapsed = { ...hung, change: { peer: { generation: 51 } } };
-    const again = { [againMs - 5000]: relapsed, [againMs]: relapsed };
-    const decided = reliefs({ ...fenced, 6000: {}, ...again, [againMs + holdMs - 1]: {}, [againMs + holdMs]: {} });
-    expect(decided.slice(-3)).toEqual(['fence', 'keep', 'nothing']);
+    const away = { change: silent };
+    const decided = reliefs({ 0: hung, 6000: away, 29000: away, 30000: {}, 74999: {}, 75000: {} });
+    expect(decided.slice(1)).toEqual(['keep', 'keep', 'keep', 'keep', 'nothing']);
   });
 
   it.each<[string, Attributes]>([
     ['this host is sick', has('hungDisk')],
     ['health-failover is off', switchedOff],
   ])('may get resources at once if %s', (_, own) => {
-    expect(reliefs({ ...fenced, 6000: { own } }).slice(1)).toEqual(['fence', 'nothing']);
-  });
-});
-
-describe('a host that has taken over', () => {
-  it.each<[Kind, Kind, number, boolean]>([
-    ['memory', 'memory', 599_999, true],
-    ['processes', 'memory', 0, true],
-    ['memory', 'processes', 0, true],
-    ['memory', 'memory', 600_000, false],
-    ['memory', 'hungDisk', 0, false],
-    ['hungDisk', 'memory', 0, false],
-  ])('for %s, and has the symptom %s after %i ms, keeps the services: %s', (first, kind, afterMs, expected) => {
-    const { decision } = follow({ 0: sick(first), 5000: sick(first) });
-    expect(decision.hasFollowedService({ kind, cause: '' }, 5000 + afterMs)).toBe(expected);
+    expect(reliefs({ 0: hung, 6000: { own } })).toEqual(['fence', 'nothing']);
   });
 });

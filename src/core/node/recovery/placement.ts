@@ -1,0 +1,135 @@
+/** Says what the verdicts, the complaints and the ledger mean for one service on one node. Both managers follow this. */
+
+import { usPerMs } from '../../base/types.ts';
+import { isUnfit, shouldLeave, standingOf, troubleText } from '../../checks/standing.ts';
+import { crmResource } from '../../config/crm-configuration.ts';
+import { holdMs } from '../../health/course.ts';
+import {
+  actionableSymptom,
+  awaitedAttribute,
+  isHealthFailoverOn,
+  reliefAttribute,
+  sicknessOf,
+} from '../../health/report.ts';
+import type { Placement } from '../crm-plan.ts';
+import { findGroup } from '../groups/find-group.ts';
+import type { NodeOptions } from '../settings.ts';
+import type { NodeState } from '../state.ts';
+import { traitsOf } from '../traits.ts';
+import { isInTransit } from './cases.ts';
+import { checksOn, hasTrouble, hiddenOn } from './complaint.ts';
+import { countOf, entryOf, nextMoveUs, writeEntry } from './ledger.ts';
+import { otherSide, type Service, type Side, sides } from './recovery-state.ts';
+import { holdsAny, serviceOf, servicesOf } from './services.ts';
+
+export type Placements = (service: Service, side: Side) => Placement | undefined;
+
+/** Returns undefined if nothing is in trouble, which is the usual case. */
+export function placementsIn(state: NodeState): Placements | undefined {
+  const { recovery, options } = state;
+  if (recovery === undefined) return undefined;
+  const reports = { self: checksOn(state, 'self'), peer: checksOn(state, 'peer') };
+  const hosts = { self: hostPlacement(state, 'self'), peer: hostPlacement(state, 'peer') };
+  const hasChecks = sides.some((side) => hasTrouble(reports[side]));
+  const isAwaited = state.attributes.peer.has(awaitedAttribute);
+  if (!hasChecks && !isAwaited && !hosts.self && !hosts.peer && recovery.cases.size + recovery.ledger.size === 0)
+    return undefined;
+  const cases = [...recovery.cases.values()].filter(({ source }) => source !== 'host');
+  const causeToLeave = (side: Side, keys: readonly string[]): string | undefined =>
+    cases.find(
+      (one) =>
+        one.side === side &&
+        keys.some((key) => one.order?.pending.has(key)) &&
+        (one.reason === 'better-host' || isInTransit(state, one)),
+    )?.cause;
+
+  return (service, side) => {
+    const other = otherSide(side);
+    const [host, isOtherSick] = [hosts[side], hosts[other] !== undefined];
+    if (host?.kind === 'leave') return host;
+    if (hosts[other]?.kind === 'leave') return undefined;
+    const cause = causeToLeave(side, service.keys);
+    if (cause !== undefined) return { kind: 'leave', source: 'service', cause };
+    if (service.isRole || causeToLeave(other, service.together) !== undefined) return undefined;
+    const [runs, runsThere] = [holdsAny(state, side, service.keys), holdsAny(state, other, service.keys)];
+    const [here, there] = [standingOf(reports[side], service, runs), standingOf(reports[other], service, runsThere)];
+    const byCheck = (kind: Placement['kind']): Placement => ({
+      kind,
+      source: 'check',
+      cause: troubleText(here, options[side]),
+    });
+    const stay = here.troubled.length > 0 ? byCheck('stay') : undefined;
+    if (runs) return stay;
+    const isWorse = runsThere ? isUnfit(here, there) : reports[other] !== undefined && shouldLeave(here, there);
+    if (isWorse && here.troubled.length > 0) return byCheck('avoid');
+    if (host !== undefined && (runsThere || !isOtherSick) && (host.kind === 'avoid' || !isReleased(state, service)))
+      return host;
+    if (holdsAny(state, side, service.together)) return undefined;
+    if (isAwaited && runsThere) return { kind: 'hold', source: 'ledger', cause: 'the nodes have only just met' };
+    return ledgerHold(state, service, side);
+  };
+}
+
+export function hostPlacement(state: NodeState, side: Side): Placement | undefined {
+  const [own, other] = [hiddenOn(state, side), hiddenOn(state, otherSide(side))];
+  const [sickness, relief = ''] = [isHealthFailoverOn(own) ? sicknessOf(own) : undefined, other.get(reliefAttribute)];
+  const on = (kind: Placement['kind'], cause: string): Placement => ({
+    kind,
+    source: 'host',
+    cause: `on ${state.options[side]}, ${cause}`,
+  });
+  if (sickness?.stage === 'sick')
+    return on(relief.includes('move') && actionableSymptom(own, other) ? 'leave' : 'avoid', sickness.cause);
+  const isHeld = (sickness?.stage ?? 'suspect') !== 'suspect' || /keep|fence/.test(relief);
+  return isHeld ? on('hold', 'a sickness has only just ended') : undefined;
+}
+
+/** A failback during the pause could put the service on a failing node that it may not leave. */
+function ledgerHold(state: NodeState, { ledgerKey, together }: Service, side: Side): Placement | undefined {
+  const left = entryOf(state, ledgerKey)?.left;
+  if (left?.node === state.options[side]) return { kind: 'hold', source: 'ledger', cause: left.cause };
+  if (state.nowUs >= nextMoveUs(state, ledgerKey) || !holdsAny(state, otherSide(side), together)) return undefined;
+  return { kind: 'hold', source: 'ledger', cause: `faults have moved it ${countOf(state, ledgerKey)} times` };
+}
+
+function isReleased(state: NodeState, { ledgerKey }: Service): boolean {
+  const entry = entryOf(state, ledgerKey);
+  return entry?.count === 0 && state.nowUs < entry.lastUs + holdMs * usPerMs;
+}
+
+/** Ends the pause and the holds of these groups on both nodes, for an administrator. */
+export function endWaits(state: NodeState, keys: readonly string[]): void {
+  const isHostHeld = sides.some((side) => hostPlacement(state, side)?.kind === 'hold');
+  for (const key of new Set(keys.flatMap((one) => serviceOf(state, one)?.ledgerKey ?? [])))
+    if (isHostHeld || entryOf(state, key) !== undefined) writeEntry(state, key, { count: 0, lastUs: state.nowUs });
+}
+
+/** Only a new `crm resource move` does so, because a forgotten one would undo every rescue. */
+export function endWaitsForMoves(state: NodeState, former: NodeOptions): void {
+  if (state.recovery === undefined || former.awaitsCib === true) return;
+  const isNew = (key: string): boolean => {
+    const { movedTo } = crmResource(state.options.crm, key) ?? {};
+    return movedTo !== undefined && movedTo !== crmResource(former.crm, key)?.movedTo;
+  };
+  endWaits(
+    state,
+    servicesOf(state).flatMap(({ keys }) => keys.filter(isNew)),
+  );
+}
+
+/** Returns why this node stops the group. Only a `planned` stop has time to spare. */
+export function stopReasonOf(state: NodeState, key: string): 'planned' | 'failure' | 'complaint' | 'alone' {
+  if (state.peer.presence !== 'up') return 'alone';
+  const together = serviceOf(state, key)?.together ?? [key];
+  const hasFailed = (one: string): boolean => {
+    const group = findGroup(state, one);
+    return group !== undefined && (group.ownership === 'startFailed' || traitsOf(state).awaitsRecovery(state, group));
+  };
+  if (together.some(hasFailed)) return 'failure';
+  const placementOf = placementsIn(state);
+  const isLeaving = (one: string): boolean => {
+    const service = serviceOf(state, one);
+    return service !== undefined && placementOf?.(service, 'self')?.kind === 'leave';
+  };
+  return together.some(isLeaving) ? 'complaint' : 'planned';
+}

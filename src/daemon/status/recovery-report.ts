@@ -1,0 +1,57 @@
+/** Shows each wait of the arbiter, with its end and the command that ends it. */
+import type { Problem } from '../../core/base/result.ts';
+import { usPerSecond } from '../../core/base/types.ts';
+import { countOf, nextMoveUs } from '../../core/node/recovery/ledger.ts';
+import { hostPlacement } from '../../core/node/recovery/placement.ts';
+import { otherSide, type Service, sides } from '../../core/node/recovery/recovery-state.ts';
+import { serviceOf, servicesOf } from '../../core/node/recovery/services.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { describeWithAdvice } from '../../messages/catalogue.ts';
+import type { StatusReport } from '../../protocol/status.ts';
+
+const notesMax = 4;
+
+const pauseOf = (node: NodeState, { id, ledgerKey }: Service, nowUs: number): Problem['fields'] => ({
+  group: id,
+  count: countOf(node, ledgerKey),
+  minutes: Math.max(1, Math.ceil((nextMoveUs(node, ledgerKey) - nowUs) / (60 * usPerSecond))),
+});
+
+/** Of the services that share an entry of the ledger, an administrator knows a group better than a role. */
+const serviceWith = (node: NodeState, key: string): Service | undefined =>
+  servicesOf(node).find(({ ledgerKey, isRole }) => ledgerKey === key && !isRole) ?? serviceOf(node, key);
+
+/** Returns the waits that are reasons of the verdict. */
+export function recoveryProblems(node: NodeState, nowUs: number): Problem[] {
+  const { recovery, options } = node;
+  if (recovery === undefined) return [];
+  const waits = [...recovery.cases.values()].flatMap(({ side, reason, cause, moving }) => {
+    const service = serviceWith(node, serviceOf(node, moving[0] ?? '')?.ledgerKey ?? '');
+    if (reason !== 'moved-too-often' || service === undefined) return [];
+    return [
+      { code: 'recovery-waits', fields: { ...pauseOf(node, service, nowUs), cause, node: options[otherSide(side)] } },
+    ];
+  });
+  const left = [...recovery.ledger].flatMap(([key, { left }]) => {
+    const group = serviceWith(node, key)?.id;
+    return left && group ? [{ code: 'recovery-left', fields: { group, node: left.node, cause: left.cause } }] : [];
+  });
+  return [...waits, ...left];
+}
+
+/** Returns the waits during which everything works. */
+export function recoveryNotes(node: NodeState, nowUs: number): Pick<StatusReport, 'recoveryNotes'> {
+  if (node.recovery === undefined) return {};
+  const shown = recoveryProblems(node, nowUs).flatMap(({ code, fields }) =>
+    code === 'recovery-waits' ? fields['group'] : [],
+  );
+  const paused = [...node.recovery.ledger.keys()]
+    .flatMap((key) => (nowUs < nextMoveUs(node, key) && serviceWith(node, key)) || [])
+    .filter(({ id }) => !shown.includes(id))
+    .map((service) => ({ code: 'recovery-paused', fields: pauseOf(node, service, nowUs) }));
+  const held = sides
+    .filter((side) => node.peer.presence === 'up' && hostPlacement(node, side)?.kind === 'hold')
+    .map((side) => ({ code: 'recovery-held', fields: { node: node.options[side] } }));
+  const notes = [...held, ...paused].slice(0, notesMax).map(describeWithAdvice);
+  return notes.length === 0 ? {} : { recoveryNotes: notes };
+}

@@ -1,0 +1,106 @@
+/** Tests what a service's complaint causes in a running pair. `vip` belongs to node1, and fails back there. */
+import { expect, it } from 'vitest';
+import { complaintAttribute, fitnessAttribute, sicknessAttribute } from '../../../../../src/core/health/report.ts';
+import { countOf } from '../../../../../src/core/node/recovery/ledger.ts';
+import { stopReasonOf } from '../../../../../src/core/node/recovery/placement.ts';
+import { recoveryProblems } from '../../../../../src/daemon/status/recovery-report.ts';
+import { published } from '../../checks/attributes.ts';
+import { type Name, TwoNodes } from '../two-nodes.ts';
+
+const nodeOf = (pair: TwoNodes, name: Name) => pair.members[name].engine.node;
+const holder = (pair: TwoNodes): Name => (pair.states.startsWith('running') ? 'node1' : 'node2');
+const problems = (pair: TwoNodes, name: Name): string[] =>
+  recoveryProblems(nodeOf(pair, name), nodeOf(pair, name).nowUs).map(({ code }) => code);
+const settled = (): TwoNodes => TwoNodes.settled({ autoFailback: true });
+
+function set(pair: TwoNodes, node: Name, name: string, value: object | undefined): TwoNodes {
+  return pair.command(node, {
+    verb: 'attribute',
+    name,
+    isHidden: true,
+    ...(value && { value: JSON.stringify(value) }),
+  });
+}
+
+/** The node that runs `vip` complains about its first resource. */
+function complain(pair: TwoNodes, restart = 'never', fitness = {}): TwoNodes {
+  const name = complaintAttribute(nodeOf(pair, 'node1').groups[0]!.configuration.resources[0]!.written);
+  set(pair, holder(pair), fitnessAttribute, { rescues: [], restarts: ['vip'], moves: ['vip'], ...fitness });
+  return set(pair, holder(pair), name, { cause: 'the request fails', restart }).run(1000);
+}
+
+const sickness = (pair: TwoNodes, node: Name, stage?: string): TwoNodes =>
+  set(pair, node, sicknessAttribute, stage ? { kind: 'systemd', cause: 'systemd is silent', stage } : undefined);
+
+it('restarts a service first, and moves it if it may not be restarted', () => {
+  const pair = complain(settled(), 'now');
+  expect([holder(pair), pair.operations]).toEqual([
+    'node1',
+    expect.arrayContaining(['node1 stop vip#0', 'node1 start vip#0']),
+  ]);
+  expect(holder(complain(settled(), 'now', { restarts: [] }))).toBe('node2');
+});
+
+it('restarts a service that cannot move every five minutes', () => {
+  const pair = complain(settled(), 'later', { moves: [] }).run(298_000);
+  expect(pair.operations).toEqual([]);
+  expect(pair.run(2000).operations).toContain('node1 start vip#0');
+});
+
+it('keeps a service off the node that it has left, until a cleanup on either node', () => {
+  const pair = complain(settled(), 'later').run(60_000);
+  expect([holder(pair), problems(pair, 'node1'), problems(pair, 'node2')]).toEqual([
+    'node2',
+    ['recovery-left'],
+    ['recovery-left'],
+  ]);
+  pair.command('node2', { verb: 'cleanup' }).run(1000);
+  expect([holder(pair), problems(pair, 'node1')]).toEqual(['node1', []]);
+});
+
+it('moves a service twice at once, and blames no node when it fails again', () => {
+  const pair = complain(complain(settled()));
+  expect([holder(pair), countOf(nodeOf(pair, 'node2'), 'vip')]).toEqual(['node1', 2]);
+  complain(pair).run(595_000);
+  expect([holder(pair), problems(pair, 'node2')]).toEqual(['node1', ['recovery-waits']]);
+  expect(holder(pair.run(5000))).toBe('node2');
+});
+
+it('counts the moves of all sources together, and keeps the count through the restart of either node', () => {
+  const pair = complain(settled());
+  const check = (node: Name, state: 'passing' | 'failing'): void => {
+    for (const [name, value] of Object.entries(published({ groups: ['vip'], state })))
+      pair.command(node, { verb: 'attribute', name, value });
+  };
+  check('node1', 'passing');
+  check('node2', 'failing');
+  expect(holder(pair.run(1000))).toBe('node1');
+  for (const name of ['node2', 'node1'] as const) pair.restartDaemon(name).run(3000);
+  expect(holder(complain(pair).run(20_000))).toBe('node1');
+  expect(problems(pair, 'node1')).toEqual(['recovery-waits']);
+});
+
+it("lets a host's symptom delay the recovery of its service for 30 s only", () => {
+  const pair = complain(sickness(settled(), 'node1', 'sick')).run(28_000);
+  expect(holder(pair)).toBe('node1');
+  expect(holder(pair.run(2000))).toBe('node2');
+});
+
+it('moves a service to a host that has only just recovered, but not to a sick one', () => {
+  const pair = complain(sickness(settled(), 'node2', 'sick').run(100)).run(20_000);
+  expect(holder(pair)).toBe('node1');
+  expect(holder(sickness(pair, 'node2', 'recovering').run(1000))).toBe('node2');
+});
+
+it('gives the reason of a stop for each service by itself', () => {
+  const pair = settled();
+  const reasons = (): string[] => ['vip', 'web'].map((key) => stopReasonOf(nodeOf(pair, 'node1'), key));
+  sickness(pair, 'node2', 'suspect').run(100);
+  expect(reasons()).toEqual(['planned', 'planned']);
+  set(pair, 'node1', fitnessAttribute, { rescues: [], restarts: [], moves: ['vip'] });
+  const [{ written }] = nodeOf(pair, 'node1').groups[0]!.configuration.resources;
+  set(pair, 'node1', complaintAttribute(written), { cause: 'it fails', restart: 'never' });
+  expect(reasons()).toEqual(['complaint', 'planned']);
+  pair.crash('node2').run(5000);
+  expect(reasons()).toEqual(['alone', 'alone']);
+});
