@@ -24,7 +24,7 @@ import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
 import { lacksReply } from '../ping/service-network.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
-import { askStandby } from './handover.ts';
+import { rescue } from './handover.ts';
 
 /** The least time between two requests. The field `carrier.askAgainUs` holds the time at which it ends. */
 const askAgainUs = 10 * usPerSecond;
@@ -39,7 +39,7 @@ export function settleCarrier(state: NodeState): void {
   settleCutOff(state);
   const lost = state.groups.filter((group) => group.ownership === 'running' && carrier.lostSinceUs.has(keyOf(group)));
   const due = lost.filter((group) => state.nowUs >= dueUsOf(state, group));
-  if (due.length > 0 && !isHandingOver(state)) give(state, due);
+  if (due.length > 0) give(state, due);
   for (const group of state.groups) updateUnreachableAlarm(state, group, lost.includes(group));
   armNext(state, lost);
 }
@@ -119,10 +119,8 @@ export function mayStayThere(state: NodeState): boolean {
  */
 function give(state: NodeState, groups: readonly GroupState[]): void {
   const keys = groups.map(keyOf);
-  // This begins a handover of just `keys`, with no command to reply to. If none can begin now, it does nothing, and a
-  // later round tries again.
-  askStandby(state, 'all', 'carrier', undefined, keys);
-  if (!isHandingOver(state)) return;
+  // If the groups cannot move now, a later round tries again.
+  if (!rescue(state, 'carrier', keys)) return;
   state.carrier.askAgainUs = state.nowUs + askAgainUs;
   const [first = ''] = keys;
   const device = faultyDeviceOf(state, first);

@@ -97,6 +97,26 @@ export function askStandby(
   arm(state.timers, 'handover limit', state.nowUs + askGiveUpUs);
 }
 
+/**
+ * Gives away groups that cannot serve here, and returns whether that has begun. Another handover may be waiting for a
+ * slow start or stop, so they are then offered without a handshake.
+ */
+export function rescue(state: NodeState, reason: 'ipfail' | 'carrier' | 'check', keys: readonly string[]): boolean {
+  if (!isHandingOver(state)) {
+    askStandby(state, 'all', reason, undefined, keys);
+    return isHandingOver(state);
+  }
+  if (isHeartbeat3Peer(state) || state.handoverPhase.value === 'asking' || isPeerInStandby(state)) return false;
+  const groups = givableGroups(state, 'all', keys).filter(
+    (group) => !isInHandover(state, group.key) && peerStatementOf(state, group)?.ownership === 'stopped',
+  );
+  for (const group of groups) {
+    emitGiveIp(state, group.key);
+    stopGroup(state, group, 'offered');
+  }
+  return groups.length > 0;
+}
+
 /** Handles an `ask_resources` message of the peer. */
 export function handoverMessage(state: NodeState, event: MessageEvent): void {
   const info = textOf(event.message, 'info');
@@ -188,7 +208,8 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
   if (state.peer.presence !== 'up') return { code: 'peer-not-there', fields };
   if (!state.peer.fresh || state.peer.report?.stage !== 'member') return { code: 'peer-not-ready', fields };
   if (isPeerInStandby(state)) return { code: 'node-in-standby', fields: { node: state.options.peer } };
-  if (state.groups.some((group) => isInTransition(group.ownership))) return { code: 'transition-in-progress', fields };
+  const concerned = isHeartbeat3Peer(state) ? state.groups : groupsInScope(state, scope, only);
+  if (concerned.some((group) => isInTransition(group.ownership))) return { code: 'transition-in-progress', fields };
   if (isHeartbeat3Peer(state)) return cannotGive(state, scope);
   const held = groupsInScope(state, scope, only).filter((group) => group.ownership === 'running');
   if (held.length === 0) return { code: 'nothing-to-give', fields };

@@ -14,8 +14,8 @@ import { delayUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
 import { isPeerInStandby } from '../standby-state.ts';
-import { type NodeState, stageOf } from '../state.ts';
-import { askStandby } from './handover.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
+import { rescue } from './handover.ts';
 
 /** The pause before another handover request, in case the last one failed. */
 const askAgainUs = 10 * usPerSecond;
@@ -34,14 +34,16 @@ export function settleIpfail(state: NodeState): void {
     arm(state.timers, 'ipfail', dueUs);
     return;
   }
-  const holds = state.groups.some((group) => group.ownership === 'running');
-  if (!holds || isHandingOver(state) || isPeerInStandby(state)) return;
+  const running = state.groups.filter((group) => group.ownership === 'running');
+  if (running.length === 0 || isPeerInStandby(state)) return;
+  // Heartbeat 3 takes only all groups together.
+  const keys = (isHeartbeat3Peer(state) ? state.groups : running).map(({ key }) => key);
+  const wasIdle = !isHandingOver(state);
+  if (!wasIdle && !rescue(state, 'ipfail', keys)) return;
   reach.askAgainUs = state.nowUs + askAgainUs;
   const fields = { ours: livePingNodes(reach.nodes), theirs: peerReach(state) ?? 0, peer: options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'ipfail-gives', fields } });
-  // Begins to hand over all groups, with `ipfail` as the recorded reason. The last argument is the command to reply to,
-  // and there is none.
-  askStandby(state, 'all', 'ipfail', undefined);
+  if (wasIdle) rescue(state, 'ipfail', keys);
 }
 
 /** Compares the two nodes' counts of live ping nodes, and records since when each result has held. */

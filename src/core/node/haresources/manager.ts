@@ -14,7 +14,7 @@
 import { settleAddedServices } from '../groups/added-services.ts';
 import { sendToGroup, startGroup, stopGroup } from '../groups/group-driver.ts';
 import { type GroupState, isListSettled } from '../groups/group-state.ts';
-import { isHandingOver } from '../groups/handover-phase.ts';
+import { isHandingOver, isInHandover } from '../groups/handover-phase.ts';
 import { probeIfNew } from '../groups/probe.ts';
 import { settleRefusedAddress } from '../groups/refused-address.ts';
 import { isPromised, startFactsFor } from '../groups/start-facts.ts';
@@ -27,6 +27,7 @@ import { isInStandby, isPeerInStandby } from '../standby-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { settleCarrier } from './carrier.ts';
 import { settleChecks } from './checks.ts';
+import { noteFetched } from './failback.ts';
 import { recordFailback } from './failback-due.ts';
 import { askStandby, settleFailback, settleHandover } from './handover.ts';
 import { settleFailedClass } from './heartbeat3/failure.ts';
@@ -74,6 +75,8 @@ export const haresources: Manager = {
     if (!permit.ok && permit.problem.code === 'start-refused-withheld' && needsStandingOffer(state, group))
       sendToGroup(state, group, { type: 'offer' });
     if (!permit.ok) return;
+    // The peer may have given the group up without a handshake (`rescue`).
+    if (isHandingOver(state) && !isInHandover(state, group.key)) noteFetched(state, [group.key]);
     // A step, the handling of one event, does a bounded amount of work. Further starts follow in the next.
     if (mustStartNow(state, group) || !isStepFull(state)) startGroup(state, group, 'start', permit.value);
   },
