@@ -20,6 +20,7 @@ import { withNodes } from './cib-nodes.ts';
 import { hasProvingDevice, unusedDevices } from './fence-devices.ts';
 import { notificationsOf } from './notifications.ts';
 import { isFenceDevice, tasksOf } from './plan-tasks.ts';
+import { postpone, withAssumedStates } from './postponed.ts';
 import { primitiveFor } from './resource-keys.ts';
 import { primitivesById, withStatus } from './status-section.ts';
 import { withUnfencingBans } from './unfencing.ts';
@@ -91,14 +92,16 @@ export class PlanService {
   }
 
   answer(question: CrmQuestion, nowS: number): CrmPlan {
-    const decision = this.decide(question, nowS);
+    const decision = this.decide(withAssumedStates(question), nowS);
+    const { keys, transition } = postpone(decision, question);
     // This is the next time at which the plan may change by itself, for example through a date rule.
     const { recheckAtS } = decision.cluster;
-    const notifications = notificationsOf(decision);
+    const notifications = notificationsOf({ ...decision, transition });
     const fence = nodesToFence(decision);
     return {
       id: question.id,
-      tasks: tasksOf(decision),
+      tasks: tasksOf({ ...decision, transition }),
+      ...(keys.length === 0 ? {} : { postponed: keys }),
       ...(fence.length === 0 ? {} : { fence }),
       ...(Object.keys(notifications).length === 0 ? {} : { notifications }),
       idle: stoppedResourcesOf(decision),

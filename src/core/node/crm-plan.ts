@@ -113,7 +113,13 @@ export interface CrmQuestion {
   /** The last change that lowered the protection, with the digest that it replaced. Only a situation for tools has it. */
   readonly protectionLoss?: { readonly replaced: string; readonly warning: Problem };
   readonly nodes: readonly CrmNode[];
+  /** The actions around which the plan is to be made, and further resources that it must leave alone. */
+  readonly inProgress?: readonly CrmAction[];
+  readonly postponed?: readonly string[];
 }
+
+/** An action in progress. `probe` stands for any state in which it is unknown whether the resource runs. */
+export type CrmAction = Pick<CrmTask, 'resource' | 'node'> & { readonly task: 'start' | 'stop' | 'migrate' | 'probe' };
 
 /** The instance lists of a clone notification, named as in the variables that agents read. */
 export const notificationKinds = [
@@ -174,6 +180,8 @@ export interface CrmPlan {
    * improved.
    */
   readonly tasks: readonly CrmTask[];
+  /** The resources that have no tasks because they wait for an action in progress. */
+  readonly postponed?: readonly string[];
   /** The nodes to be fenced, whether lost or not. */
   readonly fence?: readonly string[];
   /** The notification lists of clones with `notify=true`, by instance. */

@@ -142,7 +142,7 @@ function isSameReach(published: Report['pings'], now: Report['pings']): boolean 
 }
 
 /**
- * Crm mode makes no plan until all probes have finished, and there may be hundreds at startup. While many are pending,
+ * Crm mode waits a second for probes before it plans, and there may be hundreds at startup. While many are pending,
  * each result can wait for the next keepalive. `traitsOf` returns the properties of the current mode, haresources or
  * crm.
  */

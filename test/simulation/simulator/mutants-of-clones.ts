@@ -41,6 +41,20 @@ export const mutantsOfClones: readonly Mutant[] = [
     test: 'test/unit/core/node/crm/clones.test.ts',
   },
   {
+    name: 'a plan ignores what depends on an action in progress',
+    file: 'src/planner/postponed.ts',
+    find: 'if (!reverse) link(one, then);',
+    replace: '',
+    test: 'test/simulation/simulator/unrelated-actions.test.ts',
+  },
+  {
+    name: 'a postponed resource waits for the end of an unrelated plan',
+    file: 'src/core/node/crm/manager.ts',
+    find: 'hasSlowActionEnded(state, crm, plan) || ',
+    replace: '',
+    test: 'test/simulation/simulator/unrelated-actions.test.ts',
+  },
+  {
     name: 'a database that exits on demotion counts as failed',
     file: 'src/core/node/groups/monitor-schedule.ts',
     find: ' && group.isMonitorSuspended !== true',

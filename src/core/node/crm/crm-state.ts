@@ -11,7 +11,7 @@
  * - A question is the cluster state that the daemon sends to the planner, which answers with a plan.
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
-import type { CrmFailure, CrmPlan } from '../crm-plan.ts';
+import type { CrmAction, CrmFailure, CrmPlan } from '../crm-plan.ts';
 import type { UnmanagedAtPeerStore } from '../ownership/report-state.ts';
 
 /** A failure on this node that still counts. */
@@ -85,6 +85,13 @@ export interface CrmState extends UnmanagedAtPeerStore {
   plan: RunningPlan | undefined;
   /** A plan that was aborted. Its completed actions still need their notifications (pending-notifications.ts). */
   abortedPlan?: RunningPlan | undefined;
+  /** Aborted plans with notifications that wait for the end of a slow action. */
+  unfinishedPlans?: readonly RunningPlan[] | undefined;
+  /** For slow-actions.ts: the actions around which the last plan was made, and since when the present ones are known. */
+  plannedAround?: readonly CrmAction[] | undefined;
+  actionsSinceUs?: Readonly<Record<string, Microseconds>> | undefined;
+  /** While a removed resource stops, the `call` of each resource that has run beside it. */
+  besideRemoved?: Readonly<Record<string, string>> | undefined;
   /** Aborted plans whose notifications the peer has not delivered yet. */
   plansToNotify?: readonly RunningPlan[] | undefined;
   /**

@@ -1,7 +1,7 @@
 /**
  * The resource manager of crm mode, which the node machine calls through the `Manager` interface. In every round it
  * determines the coordinator. The coordinator asks its planner for a plan whenever the situation has changed and
- * nothing is in progress, and executes it (plan-runner.ts). The other node follows the orders in the coordinator's
+ * no short action is in progress, and executes it (plan-runner.ts). The other node follows the orders in the coordinator's
  * report. Every start on either node still passes that node's ownership gate.
  *
  * Terms:
@@ -73,10 +73,11 @@ import {
   withdrawOffers,
 } from './plan-runner.ts';
 import { scoringInstances, waitsForOrderedInstances, waitsForScores } from './promotion-scores.ts';
-import { basisOf, isQuiet, questionFor, situationOf } from './question.ts';
+import { actionsInProgress, basisOf, mayPlan, questionFor, situationOf } from './question.ts';
 import { removedHere } from './removed-resources.ts';
 import { handleFailCountRequest } from './set-failures.ts';
 import { clearShutdownLocks, settleShutdownLocks } from './shutdown-lock.ts';
+import { hasSlowActionEnded, mayPlanAround, noteRemoval, questionAround } from './slow-actions.ts';
 import { setStandby } from './standby.ts';
 import {
   instancesToSuspend,
@@ -190,7 +191,9 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
   const { basis, situation } = crm.pendingQuestion;
   crm.pendingQuestion = undefined;
   crm.unanswered = 0;
-  if (basisOf(questionFor(state, crm)) !== basis) return;
+  const question = questionAround(state, crm);
+  if (basisOf(question) !== basis) return;
+  crm.plannedAround = question.inProgress;
   // This plan has the notifications that an aborted one still withheld for a lost peer.
   crm.abortedPlan = undefined;
   // `idle` lists the resources that cannot run, with the reasons, and `fence` the nodes to be fenced.
@@ -299,9 +302,7 @@ function decisionSummary({ crm, fencing, groups }: NodeState): string {
   return `${suspendedMonitors.join()} ${fencing.mustFencePeer} ${crm.coordinator} ${crm.pendingQuestion?.id} ${crm.plan?.id} ${crm.plan?.begun.size} ${crm.plan?.done.size}`;
 }
 
-/**
- * Aborts a plan that no longer fits, advances the current one, and asks for the next one when nothing is in progress.
- */
+/** Aborts a plan that no longer fits, advances the current one, and asks for the next one. */
 function coordinate(state: NodeState, crm: CrmState): void {
   continueAfterFencing(state, crm);
   continueAfterDeparture(state, crm);
@@ -318,14 +319,15 @@ function coordinate(state: NodeState, crm: CrmState): void {
   // An offer orders the peer to start a group. It is withdrawn once it is taken up, or no task needs it any more.
   withdrawOffers(state, crm.plan);
 
-  // `isQuiet` means that no action is in progress on either node, so that the answer will still fit when it arrives.
-  const isReadyToPlan = crm.plan === undefined && hasSameConfiguration(state) && isQuiet(state);
-  const mayResumeMonitors = crm.plan === undefined && (crm.suspendedMonitors?.length ?? 0) > 0;
-  if (!isReadyToPlan && !mayResumeMonitors) return suspendOwnMonitors(state, crm);
-  const question = questionFor(state, crm);
+  if (crm.plan !== undefined) return suspendOwnMonitors(state, crm);
+  const actions = actionsInProgress(state);
+  if (hasSameConfiguration(state)) noteRemoval(state, crm, actions);
+  const isReadyToPlan = mayPlanAround(state, crm, actions) && hasSameConfiguration(state) && mayPlan(state);
+  if (!isReadyToPlan && (crm.suspendedMonitors?.length ?? 0) === 0) return suspendOwnMonitors(state, crm);
+  const question = questionAround(state, crm);
   const basis = basisOf(question);
   // If no further answer will come, the monitors would otherwise stay suspended for good.
-  if (!hasSameConfiguration(state) || crm.settledBasis === basis) crm.suspendedMonitors = [];
+  if (!hasSameConfiguration(state) || (crm.settledBasis === basis && actions.length === 0)) crm.suspendedMonitors = [];
   if (isReadyToPlan) askPlanner(state, crm, question, basis);
   suspendOwnMonitors(state, crm);
 }
@@ -337,7 +339,7 @@ function coordinate(state: NodeState, crm: CrmState): void {
  */
 function mustAbort(state: NodeState, crm: CrmState, plan: RunningPlan): boolean {
   if (!hasSameConfiguration(state) || hasFailed(state, plan) || isPlanOutdated(state, plan)) return true;
-  return situationOf(questionFor(state, crm, false)) !== plan.situation;
+  return hasSlowActionEnded(state, crm, plan) || situationOf(questionFor(state, crm, false)) !== plan.situation;
 }
 
 /** Sends the question, unless the same one is pending, or has been answered and no recheck is due. */
@@ -364,6 +366,7 @@ function hasSameConfiguration(state: NodeState): boolean {
  */
 function followCoordinator(state: NodeState, crm: CrmState): void {
   const orders = peerCrmReport(state);
+  crm.unfinishedPlans = crm.besideRemoved = undefined;
   suspendMonitors(state, orders?.suspendedMonitors ?? []);
   if (orders === undefined || orders.coordinator !== crm.coordinator || !hasSameConfiguration(state)) return;
   setNotifyVariables(state, orders.notifications);

@@ -45,7 +45,7 @@ export function runningNow(state: NodeState): ReadonlySet<string> {
 export function isPlanOutdated(state: NodeState, { tasks, ran, begun, done }: RunningPlan): boolean {
   const { self, peer } = state.options;
   const expected = new Set(ran);
-  const changing = new Set<string>();
+  const changing = new Set(state.crm?.plannedAround?.map(({ resource, node }) => placeOf(resource, node)));
   for (const [at, { task, resource, node }] of tasks.entries()) {
     if (!begun.has(at) || task === 'notify' || task === 'forget') continue;
     const place = placeOf(resource, node);

@@ -16,21 +16,37 @@ import type { NotifyCall } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
 import { waitsForLostPeer } from './lost-peer.ts';
-import { beginCall, callsAtPeer, isCallOver, notificationsForPeer } from './notifications.ts';
+import { beginCall, callsAtPeer, isCallOver, notificationsForPeer, setNotifyVariables } from './notifications.ts';
 import { isDone } from './plan-runner.ts';
-import { presenceOfPeer } from './question.ts';
+import { actionsInProgress, presenceOfPeer } from './question.ts';
+import { textOfAction } from './slow-actions.ts';
 
 /** The most aborted plans that wait for the peer's confirmation. Beyond that, the oldest are dropped. */
 const plansToNotifyMax = 8;
 
 /**
- * Sends the notifications whose actions have completed. This runs once everything that the plan began has ended, before
- * the next plan is requested.
+ * Sends the notifications whose actions have completed. This runs before the next plan is requested.
  */
 export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
-  const plan = crm.abortedPlan;
-  if (plan === undefined) return;
-  crm.abortedPlan = undefined;
+  const plans = [...(crm.unfinishedPlans ?? []), crm.abortedPlan ?? []].flat();
+  crm.abortedPlan = crm.unfinishedPlans = undefined;
+  for (const plan of plans) notifyFor(state, crm, withoutSlowActions(state, crm, plan));
+}
+
+/** Puts the notifications of the actions that are still in progress aside, and returns the rest of the plan. */
+function withoutSlowActions(state: NodeState, crm: CrmState, plan: RunningPlan): RunningPlan {
+  const { tasks, begun, done } = plan;
+  const inProgress = new Set(actionsInProgress(state).map(textOfAction));
+  const isSlow = (at: number): boolean => begun.has(at) && inProgress.has(textOfAction(tasks[at]!));
+  const open = [...tasks.keys()].filter((at) => tasks[at]!.notify?.type === 'post' && !done.has(at));
+  const later = open.filter((at) => !begun.has(at) && tasks[at]!.after.some(isSlow));
+  const without = (skipped: readonly number[]): RunningPlan => ({ ...plan, done: new Set([...done, ...skipped]) });
+  if (later.length > 0)
+    crm.unfinishedPlans = [...(crm.unfinishedPlans ?? []), without(open.filter((at) => !later.includes(at)))];
+  return without(later);
+}
+
+function notifyFor(state: NodeState, crm: CrmState, plan: RunningPlan): void {
   // A task may have finished after the abort, which `isDone` reads from the resource's current state. Its last argument
   // says that the task was begun. A notification that was begun counts as finished, so it holds back no later one.
   const isFinished = (at: number): boolean =>
@@ -57,6 +73,7 @@ export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
     task.notify?.type === 'post' && announcesLostStop(task) && !plan.done.has(at) && !pending.includes(at);
   if (!isPeerGone && plan.tasks.some(isWithheld))
     crm.abortedPlan = { ...plan, done: new Set([...plan.done, ...pending]) };
+  if (pending.length > 0) setNotifyVariables(state, plan.notifications ?? {});
   // A call is one `notify` action on one instance. `beginCall` runs those for this node. Those for the peer travel in
   // keepalives, so a copy of the plan is kept until the peer has answered them.
   for (const at of pending) if (!plan.begun.has(at)) beginCall(state, crm, plan, at);

@@ -3,7 +3,7 @@
  * or a stop. On the peer a start is ordered by an offer, and other tasks by lists in our report. Completion is read
  * from the ownership states, so no particular message has to arrive.
  *
- * Any other change aborts the plan (manager.ts): the tasks in progress finish, and then the planner is asked again.
+ * Any other change aborts the plan (manager.ts): the tasks in progress finish, and the planner is asked again.
  *
  * Terms:
  * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
@@ -44,6 +44,8 @@ import { hasRoomFor, isCounted, tasksInProgress } from './task-limits.ts';
 export function executePlan(state: NodeState, crm: CrmState, plan: RunningPlan): void {
   // A task that is done in this round frees its room in the next one, which the change of `done` brings about.
   const inProgress = plan.limits === undefined ? [] : tasksInProgress(plan, (task) => isMigrationUnderWay(state, task));
+  for (const { task, ...place } of crm.plannedAround ?? [])
+    if (task !== 'probe') inProgress.push({ task, ...place, after: [] });
   for (const [at, task] of plan.tasks.entries()) {
     if (plan.done.has(at) || !task.after.every((before) => plan.done.has(before))) continue;
     if (hasPendingNotifications(state, crm, task.resource)) continue;

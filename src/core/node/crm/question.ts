@@ -22,7 +22,14 @@
 import { compareText } from '../../base/types.ts';
 import { withheldAttribute } from '../../scheduler/cluster-state/withheld.ts';
 import { hasRecords } from '../attributes/unit-records.ts';
-import { type CrmFailure, type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
+import {
+  type CrmAction,
+  type CrmFailure,
+  type CrmNode,
+  type CrmPresence,
+  type CrmQuestion,
+  isDegradedResult,
+} from '../crm-plan.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isKeptAfterRemoval, runsUnconfirmed } from '../groups/maintenance.ts';
 import { type Pins, pinsHere } from '../groups/pins.ts';
@@ -129,22 +136,27 @@ function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underW
 const removedStoppingOnPeer = (state: NodeState): string[] =>
   removedOnPeer(state).flatMap(({ key, ownership }) => (ownership === 'stopping' ? [key] : []));
 
-/** Returns whether no action is in progress on either node, so that an answer will still fit when it arrives. */
-export function isQuiet(state: NodeState): boolean {
-  // Without the agent host, the process that runs resource agents, no plan could be carried out.
-  if (!state.hostReady) return false;
-  if (removedStoppingOnPeer(state).length > 0) return false;
-  const isBusy = (ownership: OwnershipState | undefined): boolean =>
-    ownership !== undefined && presences[ownership] === 'changing';
-  return state.groups.every(
-    (group) =>
-      !isBusy(ownState(state, group)) &&
-      // An agent that is applying changed parameters leaves the ownership state at `running`.
-      !isReloading(group) &&
-      !isBusy(peerOwnership(state, group)) &&
-      !isInDispute(state, group),
-  );
+/** Returns the actions that are in progress on either node. */
+export function actionsInProgress(state: NodeState): CrmAction[] {
+  const { self, peer } = state.options;
+  const actions = removedStoppingOnPeer(state).map((resource): CrmAction => ({ task: 'stop', resource, node: peer }));
+  const add = (resource: string, node: string, ownership: OwnershipState = 'stopped'): void => {
+    if (presences[ownership] === 'changing')
+      actions.push({ task: actionsByState[ownership] ?? 'migrate', resource, node });
+  };
+  for (const group of state.groups) {
+    // An agent that is applying changed parameters leaves the ownership state at `running`.
+    add(group.key, self, isReloading(group) ? 'starting' : ownState(state, group));
+    add(group.key, peer, peerOwnership(state, group));
+  }
+  return actions;
 }
+
+/** Without the agent host, the process that runs resource agents, no plan could be carried out. */
+export const mayPlan = (state: NodeState): boolean =>
+  state.hostReady && !state.groups.some((group) => isInDispute(state, group));
+
+export const isQuiet = (state: NodeState): boolean => mayPlan(state) && actionsInProgress(state).length === 0;
 
 /**
  * Returns whether both nodes run the group after a split brain, and one is about to yield. A plan made now would stop
@@ -170,7 +182,12 @@ export function basisOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
  * Returns the basis without what a plan expects to change: the resource states, pins, placements and shutdown locks, and
  * whether an instance has been restarted since its promotion or its Promoted role failed.
  */
-export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
+export function situationOf({
+  nodes,
+  inProgress: _actions,
+  postponed: _keys,
+  ...rest
+}: Omit<CrmQuestion, 'id'>): string {
   return JSON.stringify({
     ...rest,
     nodes: nodes.map(({ awaited: _, pinned: _pinned, placements: _placements, ...node }) => ({

@@ -32,7 +32,7 @@ const suspensionOf = ({ suspendedMonitors = [] }: CrmState, { instance, node }: 
 /**
  * Returns the promotable instances that a new plan demotes or stops. A demotion is a `stop` of the Promoted role, whose
  * `roleOf` names the instance. All other resources are monitored until their stop begins. An instance stays suspended
- * if the plan continues the promotion that an aborted one had prepared.
+ * if the plan postpones it, or continues the promotion that an aborted one had prepared.
  */
 export function instancesToSuspend(state: NodeState, crm: CrmState, plan: CrmPlan): Suspended {
   const withRole = new Set(promotableInstances(state));
@@ -41,7 +41,8 @@ export function instancesToSuspend(state: NodeState, crm: CrmState, plan: CrmPla
     return task === 'stop' && withRole.has(instance) ? [{ instance, node }] : [];
   });
   const continued = notifiedPromotions(state, plan).flatMap((promotion) => suspensionOf(crm, promotion) ?? []);
-  return [...stopping, ...continued.map((suspension) => withLimit(state, suspension))];
+  const postponed = crm.suspendedMonitors?.filter(({ instance }) => plan.postponed?.includes(instance)) ?? [];
+  return [...stopping, ...postponed, ...continued.map((suspension) => withLimit(state, suspension))];
 }
 
 function withLimit({ timers, nowUs }: NodeState, suspension: Suspended[number]): Suspended[number] {

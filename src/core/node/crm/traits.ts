@@ -110,7 +110,11 @@ function hasNoPlace({ crm, options, lease, fencing, peer }: NodeState): boolean 
   if (crm === undefined || lease?.isValid !== true || !lease.hasVote) return false;
   if (fencing.proof === undefined && (peer.guardian?.certain !== true || peer.guardian.holds.length > 0)) return false;
   const isAnswered = crm.plan === undefined && crm.pendingQuestion === undefined && crm.settledBasis !== '';
-  return isAnswered && options.crm?.resources.some(({ isDisabled }) => isDisabled !== true) === true;
+  return (
+    isAnswered &&
+    crm.plannedAround === undefined &&
+    options.crm?.resources.some(({ isDisabled }) => isDisabled !== true) === true
+  );
 }
 
 /** Returns the new settings, with the stop order of removed resources carried over from the current ones. */

@@ -67,13 +67,10 @@ export function cancelRemovedMonitors(state: NodeState, before: CrmConfiguration
   }
 }
 
-/** Checks run only on a full cluster member whose agent host is connected, and only after all probes have answered. */
-const mayCheck = (state: NodeState): boolean =>
-  stageOf(state) === 'member' && state.hostReady && state.probes.size === 0;
-
 function startChecks(state: NodeState): void {
-  if (!mayCheck(state)) return;
-  let freeSlots = checksMax;
+  // Probes go first, but a slow one must not keep the failure of another resource from being noticed.
+  let freeSlots = checksMax - state.probes.size;
+  if (freeSlots <= 0 || stageOf(state) !== 'member' || !state.hostReady) return;
   const due: { readonly group: GroupState; readonly watch: Watch; readonly index: number; readonly dueUs: number }[] =
     [];
   for (const group of state.groups) {
