@@ -325,7 +325,7 @@ export interface GroupReport {
   readonly because?: string;
   /** The last failed operation on this node, as text. */
   readonly lastFailure?: string;
-  /** Haresources mode: for each node on which a check of this group fails or has no result, a clause that says so. */
+  /** Haresources mode: for each node that a check, a sickness or earlier moves speak against, a clause that says so. */
   readonly checks?: Readonly<Record<string, string>>;
   /** Set in crm mode for an instance of a clone, which may run on both nodes at once. */
   readonly shared?: true;

@@ -22,7 +22,10 @@ const rescuesMax = 32;
 export function fitnessIn(node: NodeState, { modelOf, crm }: FitnessParts, isPeerSick: boolean): Fitness | undefined {
   const { options, attributes, groups } = node;
   const hasComplaint = hasServiceComplaint(attributes.hidden);
-  if (!isPeerSick && !hasComplaint) return undefined;
+  // The status is slow to build, and a passive host may stay sick for days.
+  const isAllHere = groups.every(({ isShared, ownership }) => isShared || ownership === 'running');
+  const mayRescue = isPeerSick && (!isAllHere || node.recovery?.cases.has('peer host') === true);
+  if (!mayRescue && !hasComplaint) return undefined;
   const resources = (hasComplaint && modelOf(node)?.resources) || [];
   const failing = groups.filter(({ configuration }) =>
     configuration.resources.some((one) => complaintOf(attributes.hidden, instanceOf(reportingNameOf(one)))),
@@ -35,7 +38,7 @@ export function fitnessIn(node: NodeState, { modelOf, crm }: FitnessParts, isPee
       return own !== undefined && test(own, isReadyOn) ? [key] : [];
     });
   return {
-    rescues: isPeerSick ? rescuesIn(node, modelOf(asIfFenced(node))?.resources ?? []).slice(0, rescuesMax) : [],
+    rescues: mayRescue ? rescuesIn(node, modelOf(asIfFenced(node))?.resources ?? []).slice(0, rescuesMax) : [],
     // A restart is a failed monitor, which must lead neither to a ban nor to another action of `on-fail`.
     restarts: keysIf(({ key, on }, isReadyOn) => {
       const { failCount = 0, failureThreshold = Number.POSITIVE_INFINITY } = on[options.self] ?? {};

@@ -2,12 +2,12 @@
 import type { Problem } from '../../core/base/result.ts';
 import { usPerSecond } from '../../core/base/types.ts';
 import { countOf, nextMoveUs } from '../../core/node/recovery/ledger.ts';
-import { hostPlacement } from '../../core/node/recovery/placement.ts';
+import { hostPlacement, placementsIn } from '../../core/node/recovery/placement.ts';
 import { otherSide, type Service, sides } from '../../core/node/recovery/recovery-state.ts';
 import { serviceOf, servicesOf } from '../../core/node/recovery/services.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { describeWithAdvice } from '../../messages/catalogue.ts';
-import type { StatusReport } from '../../protocol/status.ts';
+import type { GroupReport, StatusReport } from '../../protocol/status.ts';
 
 const notesMax = 4;
 
@@ -54,4 +54,17 @@ export function recoveryNotes(node: NodeState, nowUs: number): Pick<StatusReport
     .map((side) => ({ code: 'recovery-held', fields: { node: node.options[side] } }));
   const notes = [...held, ...paused].slice(0, notesMax).map(describeWithAdvice);
   return notes.length === 0 ? {} : { recoveryNotes: notes };
+}
+
+/** Says for a line of haresources what speaks against each node. In crm mode the planner explains that instead. */
+export function checkTroubles(node: NodeState): (key: string) => Pick<GroupReport, 'checks'> {
+  const placementOf = node.crm === undefined ? placementsIn(node) : undefined;
+  return (key) => {
+    const service = placementOf && serviceOf(node, key);
+    const causes = sides.flatMap((side) => {
+      const cause = service && placementOf(service, side)?.cause;
+      return cause === undefined ? [] : [[node.options[side], cause]];
+    });
+    return causes.length === 0 ? {} : { checks: Object.fromEntries(causes) };
+  };
 }

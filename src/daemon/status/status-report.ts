@@ -38,7 +38,6 @@ import { type DigestedFiles, shownDigest, shownPeerDigest } from '../configurati
 import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts';
 import type { MachineSupervision } from '../supervision/machine-supervision.ts';
-import { checkTroubles } from './check-report.ts';
 import { absenceProof, fencingReport } from './fencing-report.ts';
 import { gapReport } from './gap-report.ts';
 import type { Mask } from './model-replication.ts';
@@ -47,7 +46,7 @@ import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
 import { peerWaitReport } from './peer-wait-report.ts';
 import { bothModels } from './public-model.ts';
 import { quorumReport } from './quorum-report.ts';
-import { recoveryNotes } from './recovery-report.ts';
+import { checkTroubles, recoveryNotes } from './recovery-report.ts';
 import { processGroupsIn, slowOperationReport } from './slow-operation-report.ts';
 import type { Troubles } from './trouble-watch.ts';
 import { upgradeReport } from './upgrade-report.ts';

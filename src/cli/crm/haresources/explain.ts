@@ -50,7 +50,7 @@ function summaryOf(status: StatusReport, group: GroupReport): Summary {
   if (check !== undefined)
     return {
       sentence: `${start}, and ${check}.`,
-      advice: 'Repair what the check tests. Its line is in pairbeat.conf.',
+      advice: `Repair that on ${owner}. "pairbeat status" shows what else is needed.`,
     };
   const cause =
     status.configuration.autoFailback === 'off'
@@ -93,7 +93,7 @@ function nodeText(status: StatusReport, group: GroupReport, node: string): strin
   const state = isOffline(status, node) ? 'offline' : (group.holdings[node] ?? 'unknown').replace('-', ' ');
   const parts = [`${node}: ${state}${node === group.owner ? ', preferred by haresources' : ''}.`];
   const check = group.checks?.[node];
-  if (check !== undefined) parts.push(asSentence(check.replace(/^the/, 'The')));
+  if (check !== undefined) parts.push(asSentence(check.replace(/^./, (first) => first.toUpperCase())));
   // The daemon knows the evidence and the failures only for its own node.
   if (node === status.node) {
     const { because, lastFailure, monitoring } = group;

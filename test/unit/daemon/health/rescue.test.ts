@@ -83,7 +83,9 @@ function follow(scenes: Readonly<Record<number, Scene>>) {
         return modelOf(asked, scene);
       },
     };
-    node.attributes.hidden.set(fitnessAttribute, JSON.stringify(fitnessIn(node, parts, true)));
+    // The daemon reads the status only after the core has seen the sickness.
+    if (!recovery?.cases.size) settleRecovery(node, managerOf(node));
+    node.attributes.hidden.set(fitnessAttribute, JSON.stringify(fitnessIn(node, parts, true) ?? {}));
     settleRecovery(node, managerOf(node));
     ({ recovery } = node);
     const relief = node.attributes.hidden.get(reliefAttribute) ?? 'nothing';
