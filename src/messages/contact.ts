@@ -59,7 +59,7 @@ export const contactMessages: MessageTable = {
     advice: 'Run "pairbeat check" on {peer}. For firewalld and ufw, it prints the command that opens the port.',
   },
   'contact-one-way': {
-    what: 'Packets pass only from {peer} to {node}. Probably [a firewall blocks UDP port {port} towards {peer}, or ]the nodes have different links, keys or node names.',
+    what: 'Packets pass only from {peer} to {node}. Probably [a firewall blocks UDP port {port} towards {peer}, or ]the nodes have different links, keys or node names. A hung or failed disk on {peer} can have the same effect.',
     advice:
       'Run "pairbeat status" on {peer}, which shows what arrives there. "pairbeat push-config" compares the files.',
   },
@@ -72,7 +72,7 @@ export const contactMessages: MessageTable = {
     advice: `Write "{kind} {device} {ownAddress}" and "{kind} {device} {address}" in both ha.cf files, ${sameFiles}. If that does not help, check that heartbeat runs on {peer}, and that no firewall blocks UDP port {port}.`,
   },
   'contact-port-blocked': {
-    what: '{address} answers a ping, but no keepalive of {peer} arrives. Probably a firewall or security group blocks UDP port {port}, or {peer} sends to a wrong ucast address.',
+    what: '{address} answers a ping, but no keepalive of {peer} arrives. Probably a firewall or security group blocks UDP port {port}, or {peer} sends to a wrong ucast address. A hung or failed disk on {peer} can have the same effect.',
     advice: 'Run "pairbeat status" on {peer}, and allow the port in both directions.',
   },
   'contact-unreachable': {
