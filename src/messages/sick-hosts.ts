@@ -15,13 +15,13 @@ export const sickHostMessages = {
   },
   'host-recovered': { what: '{node} passes the probes of its disks, systemd and memory again.' },
   'recovery-decided': {
-    what: 'The cluster {action} {group}, because {cause}.',
+    what: 'The cluster {action} "{group}", because {cause}.',
     meaning: '{reason}',
     values: {
-      action: { restart: 'restarts', move: 'moves', fence: 'fences the host to recover', wait: 'cannot yet move' },
+      action: { restart: 'restarts', move: 'tries to move', fence: 'fences the host of', wait: 'cannot yet move' },
       reason: {
         'may-help': 'If that does not help, the service moves.',
-        'better-host': 'The other node can run it.',
+        'better-host': 'It stays if the other node cannot run it.',
         'cannot-stop': 'No stop would work on that host.',
         'stop-overdue': 'The stops on that host have taken too long.',
         'moved-too-often': 'Faults have moved it too often. "pairbeat status" shows when the wait ends.',
@@ -29,13 +29,13 @@ export const sickHostMessages = {
     },
   },
   'recovery-waits': {
-    what: '{group} moves in {minutes} min at the earliest, although {cause}.',
+    what: '"{group}" moves in {minutes} min at the earliest, although {cause}.',
     meaning: 'Faults have moved it {count} times, so this one probably follows it from host to host.',
     advice: 'Find the cause on both hosts. To move it now, run "pairbeat cleanup {group}" on {node}.',
   },
   'recovery-left': {
-    what: '{group} was moved away from {node}, because {cause}.',
-    meaning: 'It returns only if the other node fails.',
+    what: '"{group}" was moved away from {node}, because {cause}.',
+    meaning: 'It does not fail back before a cleanup, or a restart of the daemon there.',
     advice: 'Repair it on {node}, and run "pairbeat cleanup {group}".',
   },
   'recovery-paused': {
@@ -44,7 +44,7 @@ export const sickHostMessages = {
   },
   'recovery-held': {
     what: 'No service returns to {node} until that host has been well for 45 s.',
-    advice: '"pairbeat cleanup" ends that wait.',
+    advice: '"pairbeat move {node}" does not wait.',
   },
   'fencing-sick-peer': {
     what: '{peer} is too sick to stop its resources, and this node can run them.',

@@ -5,7 +5,7 @@
 
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { checkLimits, fileLimits } from '../../core/cib/limits/limits.ts';
-import type { Cib } from '../../core/cib/model.ts';
+import type { Cib, NvPair } from '../../core/cib/model.ts';
 import { cibToTree } from '../../core/cib/xml.ts';
 import { holdAttribute } from '../../core/scheduler/cluster-state/checks.ts';
 import type { ActionEntry } from '../../core/scheduler/report/report.ts';
@@ -30,7 +30,35 @@ export interface PreviewEvents {
 const nowS = (): number => Math.floor(Date.now() / 1000);
 
 /** Fails if an event cannot be injected, or with `simulate-too-entangled` if the scheduler overflows the stack. */
-export function previewCluster(cib: Cib, { injections = [], failures = [] }: PreviewEvents = {}): Result<Preview> {
+export function previewCluster(cib: Cib, events: PreviewEvents = {}): Result<Preview> {
+  const held = previewAsGiven(cib, events);
+  const free = withoutHolds(cib);
+  if (free === cib || !held.ok) return held;
+  // The planner drops a hold of the arbiter that would stop a resource.
+  const other = previewAsGiven(free, events);
+  return other.ok && runningIn(other.value) > runningIn(held.value) ? other : held;
+}
+
+/** Previews an administrator's move, which does not wait for a hold. */
+export const previewMove = (cib: Cib): Result<Preview> => previewAsGiven(withoutHolds(cib), {});
+
+const runningIn = ({ simulation }: Preview): number =>
+  [...simulation.decision.placement.assignments.values()].filter(({ node }) => node !== undefined).length;
+
+function withoutHolds(cib: Cib): Cib {
+  const isHold = ({ name }: NvPair): boolean => name?.startsWith(holdAttribute('')) === true;
+  if (!cib.status.nodes.some((node) => node.transientAttributes.some(({ pairs }) => pairs.some(isHold)))) return cib;
+  const nodes = cib.status.nodes.map((node) => ({
+    ...node,
+    transientAttributes: node.transientAttributes.map((set) => ({
+      ...set,
+      pairs: set.pairs.filter((one) => !isHold(one)),
+    })),
+  }));
+  return { ...cib, status: { ...cib.status, nodes } };
+}
+
+function previewAsGiven(cib: Cib, { injections = [], failures = [] }: PreviewEvents): Result<Preview> {
   const limited = checkLimits(cibToTree(cib), fileLimits);
   if (!limited.ok) return limited;
   const assumesNodesUp = cib.status.nodes.length === 0;
@@ -54,18 +82,6 @@ export function previewCluster(cib: Cib, { injections = [], failures = [] }: Pre
     if (error instanceof RangeError) return failure('simulate-too-entangled', {});
     throw error;
   }
-}
-
-/** Previews an administrator's move, which does not wait for a hold of the arbiter. */
-export function previewMove(cib: Cib): Result<Preview> {
-  const nodes = cib.status.nodes.map((node) => ({
-    ...node,
-    transientAttributes: node.transientAttributes.map((set) => ({
-      ...set,
-      pairs: set.pairs.filter(({ name }) => !name?.startsWith(holdAttribute(''))),
-    })),
-  }));
-  return previewCluster({ ...cib, status: { ...cib.status, nodes } });
 }
 
 /** The work that is left before a cluster has settled. */

@@ -3,11 +3,11 @@ import type { Problem } from '../../core/base/result.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import type { ClusterResource } from '../../protocol/cluster-model.ts';
 import { unsafeMoves } from '../replication.ts';
-import { actionsCausedBy, previewCluster } from './preview.ts';
+import { actionsCausedBy, previewCluster, previewMove } from './preview.ts';
 
 export function unsafeMovesBy(resources: readonly ClusterResource[], before: Cib, after: Cib): Problem[] {
   if (unsafeMoves(resources).length === 0) return [];
-  const [now, then] = [previewCluster(before), previewCluster(after)];
+  const [now, then] = [previewCluster(before), previewMove(after)];
   if (!now.ok || !then.ok) return [];
   const actions = actionsCausedBy(now.value, then.value);
   const { assignments } = then.value.simulation.decision.placement;

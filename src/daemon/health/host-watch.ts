@@ -27,6 +27,8 @@ export interface HostWatchParts extends FitnessParts {
 }
 
 const followMs = 500;
+/** The readiness of a node can change without a step of the core. */
+const fitnessMs = 5000;
 
 export class HostWatch {
   readonly #parts: HostWatchParts;
@@ -80,7 +82,8 @@ export class HostWatch {
     if (isPeerSick || hasNewlyUnclearMonitor(node)) for (const loop of this.#loops) loop.hurry();
     const fitness = fitnessIn(node, this.#parts, isPeerSick && this.#loops.every((loop) => loop.hasAnswered));
     this.#publish(fitnessAttribute, fitness && JSON.stringify(fitness));
-    return isPeerSick || fitness !== undefined ? followMs : undefined;
+    if (isPeerSick) return followMs;
+    return fitness === undefined ? undefined : fitnessMs;
   }
 
   #logChange(name: string): void {

@@ -1,8 +1,10 @@
 /** Shows each wait of the arbiter, with its end and the command that ends it. */
+
 import type { Problem } from '../../core/base/result.ts';
 import { usPerSecond } from '../../core/base/types.ts';
+import type { Placement } from '../../core/node/crm-plan.ts';
 import { countOf, nextMoveUs } from '../../core/node/recovery/ledger.ts';
-import { hostPlacement, placementsIn } from '../../core/node/recovery/placement.ts';
+import { placementsIn } from '../../core/node/recovery/placement.ts';
 import { otherSide, type Service, sides } from '../../core/node/recovery/recovery-state.ts';
 import { serviceOf, servicesOf } from '../../core/node/recovery/services.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -49,8 +51,12 @@ export function recoveryNotes(node: NodeState, nowUs: number): Pick<StatusReport
     .flatMap((key) => (nowUs < nextMoveUs(node, key) && serviceWith(node, key)) || [])
     .filter(({ id }) => !shown.includes(id))
     .map((service) => ({ code: 'recovery-paused', fields: pauseOf(node, service, nowUs) }));
+  const placementOf = placementsIn(node);
+  const isHeldOff = (placement?: Placement): boolean => placement?.kind === 'hold' && placement.source === 'host';
   const held = sides
-    .filter((side) => node.peer.presence === 'up' && hostPlacement(node, side)?.kind === 'hold')
+    .filter(
+      (side) => node.peer.presence === 'up' && servicesOf(node).some((one) => isHeldOff(placementOf?.(one, side))),
+    )
     .map((side) => ({ code: 'recovery-held', fields: { node: node.options[side] } }));
   const notes = [...held, ...paused].slice(0, notesMax).map(describeWithAdvice);
   return notes.length === 0 ? {} : { recoveryNotes: notes };

@@ -19,7 +19,7 @@ import {
   remainingConstraintWarnings,
   withBan,
 } from '../../../admin/placement.ts';
-import { previewCluster } from '../../../admin/preview/preview.ts';
+import { previewMove } from '../../../admin/preview/preview.ts';
 import { unsafeMovesBy } from '../../../admin/preview/unsafe-moves.ts';
 import { losesData, readResources } from '../../../admin/replication.ts';
 import { activeNodesOf, isPromotable, locationsOf, type ResourceLocation } from '../../../admin/resource-locations.ts';
@@ -65,7 +65,7 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
 
 /** Runs the scheduler without changing anything, and looks at the CIB after its planned actions (`applied`). */
 function wouldBeActiveOn(cib: Cib, resource: string, node: string): boolean {
-  const preview = previewCluster(cib);
+  const preview = previewMove(cib);
   return preview.ok && activeNodesOf(preview.value.simulation.applied.cib, resource).includes(node);
 }
 

@@ -3,9 +3,11 @@
  * false value would stay, and placement and the status would rely on it. Root may write fail counts, because scripts
  * for Pacemaker and for release 1.0.0 do.
  */
+
 import { traitsOf } from '../../agent-kit/traits.ts';
 import { failure, type Problem } from '../../base/result.ts';
 import { isInternalCheckAttribute, readCheckReport, stateAttribute } from '../../checks/report.ts';
+import { awaitedAttribute } from '../../health/report.ts';
 import type { NodeState } from '../state.ts';
 import { type AttributeChange, scoredResourceOf } from './attributes-state.ts';
 
@@ -27,7 +29,9 @@ export function reservationOf(
   if (isInternalCheckAttribute(name) || (mayBelongToCheck(name) && nodes.some(hasCheck)))
     return reserved(name, 'check');
   if (/^(fail-count|last-failure)-/.test(name)) return isRoot ? undefined : reserved(name, 'failures');
-  return internalNames.test(name) || internalPrefixes.test(name) ? reserved(name, 'cluster') : undefined;
+  return name === awaitedAttribute || internalNames.test(name) || internalPrefixes.test(name)
+    ? reserved(name, 'cluster')
+    : undefined;
 }
 
 export const mayBelongToCheck = (name: string): boolean => name.startsWith(stateAttribute(''));

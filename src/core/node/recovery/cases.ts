@@ -10,6 +10,7 @@ import {
   awaitedAttribute,
   hasServiceComplaint,
   isHealthFailoverOn,
+  isStall,
   ledgerAttribute,
   type Relief,
   reliefAttribute,
@@ -24,7 +25,7 @@ import type { Manager } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { arbitrate, never, restartUs, stopUs, type Verdict } from './arbiter.ts';
 import { type Complaint, checksOn, complaintsAbout, hasTrouble, hiddenOn } from './complaint.ts';
-import { countOf, forgetLeft, nextMoveUs, publishLedger, readLedgers, writeEntry } from './ledger.ts';
+import { countOf, followNewKeys, forgetLeft, nextMoveUs, publishLedger, readLedgers, writeEntry } from './ledger.ts';
 import {
   type Case,
   createRecovery,
@@ -52,6 +53,7 @@ export function settleRecovery(state: NodeState, manager: Manager): void {
   state.recovery ??= createRecovery();
   const { recovery } = state;
   readLedgers(state, recovery);
+  followNewKeys(state, recovery);
   noteSymptoms(state, recovery);
   for (const one of recovery.cases.values()) countArrivals(state, one);
   const dueUs = [...recovery.ledger.keys()].map((key) => nextMoveUs(state, key));
@@ -117,13 +119,16 @@ function decide(state: NodeState, recovery: RecoveryState, one: Case, complaint:
   if (complaint.isShared) one.wasShared = true;
   const symptomUs = recovery.symptomUs[source === 'host' ? otherSide(one.side) : one.side] ?? -never;
   const excusedUntilUs = {
-    host: symptomUs + confirmUs,
+    host: Math.max(symptomUs + confirmUs, recovery.sharedUntilUs),
     service: Math.min(one.sinceUs + excuseUs.longest, symptomUs + excuseUs.afterwards),
     check: 0,
   }[source];
+  const isStalled = isStall(sicknessOf(hiddenOn(state, one.side)));
   return arbitrate({
     ...{ complaint, nowUs, sinceUs: one.sinceUs, restartedUs: one.restartedUs, orderedUs: one.order?.atUs },
-    stalledUntilUs: Math.max(excusedUntilUs, recovery.sharedUntilUs),
+    // A restart in a stall of both hosts would stall too, and could end in a fencing.
+    stalledUntilUs:
+      source === 'service' && isStalled ? Math.max(excusedUntilUs, recovery.sharedUntilUs) : excusedUntilUs,
     canRestart: complaint.canRestart && !isLeftOnSickHost(recovery, one.side),
     canPeerServe: gained !== undefined,
     canFence: canFenceLivePeer(state),

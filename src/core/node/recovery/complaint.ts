@@ -1,7 +1,9 @@
 /** Reads what the sources of both nodes have published (health/report.ts, checks/report.ts) as complaints of one form. */
+
 import { traitsOf } from '../../agent-kit/traits.ts';
 import { type CheckReport, readCheckReport } from '../../checks/report.ts';
 import { type Standing, shouldLeave, standingOf, troubleText } from '../../checks/standing.ts';
+import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { instanceOf } from '../../config/crm-configuration.ts';
 import { unitOfResource } from '../../config/resources/units.ts';
 import {
@@ -9,6 +11,7 @@ import {
   complaintOf,
   fitnessOf,
   hasServiceComplaint,
+  isHealthFailoverOn,
   type ServiceComplaint,
   type Symptom,
   sicknessOf,
@@ -40,6 +43,8 @@ export interface Complaint extends ServiceComplaint {
   readonly isShared?: boolean;
 }
 
+/** The published ledger must have room for every service by which a later rescue is judged. */
+const countedMax = 64;
 const none: ReadonlyMap<string, string> = new Map();
 
 /** The attributes of a peer that has gone or restarted are dropped only at the end of the step. */
@@ -62,7 +67,9 @@ export function complaintsAbout(state: NodeState, side: Side): ReadonlyMap<strin
   const [own, other] = [checksOn(state, side), checksOn(state, otherSide(side))];
   const [hasChecks, hasServices] = [hasTrouble(own), hasServiceComplaint(hiddenOn(state, side))];
   if (!hasChecks && !hasServices) return found;
-  const isOtherUsable = state.peer.presence === 'up' && sicknessOf(hiddenOn(state, otherSide(side)))?.stage !== 'sick';
+  const ofOther = hiddenOn(state, otherSide(side));
+  const isOtherSick = isHealthFailoverOn(ofOther) && sicknessOf(ofOther)?.stage === 'sick';
+  const isOtherUsable = state.peer.presence === 'up' && !isOtherSick;
   for (const service of servicesOf(state).filter(({ keys }) => holdsAny(state, side, keys))) {
     const name = `${side} check ${service.keys[0]}`;
     const here = standingOf(own, service, true);
@@ -92,7 +99,10 @@ function serviceComplaint(state: NodeState, side: Side, service: Service, isOthe
     if (group === undefined || ownershipOn(state, side, key) !== 'running' || isUnmanaged(state, group)) continue;
     for (const [index, resource] of group.configuration.resources.entries()) {
       const on = (where: Side): ServiceComplaint | undefined =>
-        complaintOf(hiddenOn(state, where), instanceOf(reportingNameOf(resource)));
+        complaintOf(
+          hiddenOn(state, where),
+          where === 'self' ? instanceOf(reportingNameOf(resource)) : nameAtPeer(state, key, resource),
+        );
       const reported = on(side);
       if (reported === undefined) continue;
       const canMove = isOtherFit && moves.includes(key) && on(otherSide(side)) === undefined;
@@ -106,6 +116,12 @@ function serviceComplaint(state: NodeState, side: Side, service: Service, isOthe
     }
   }
   return undefined;
+}
+
+/** After a rename, the peer's agent may have another name than the local one. */
+function nameAtPeer({ peer }: NodeState, key: string, resource: ResourceConfiguration): string {
+  if (resource.kind !== 'call') return reportingNameOf(resource);
+  return peer.report?.crm?.formerNames?.[instanceOf(key)] ?? instanceOf(key);
 }
 
 function hostComplaint(state: NodeState, side: Side): Complaint | undefined {
@@ -128,7 +144,7 @@ function hostComplaint(state: NodeState, side: Side): Complaint | undefined {
   return {
     ...{ source: 'host', stop: isBlocking ? 'likely' : stopWith(symptom, stuck), restart: 'never', canRestart: false },
     cause: `on ${state.options[side]}, ${symptom.cause}`,
-    services: movedWith(stuck),
+    services: movedWith([...rescued, ...stuck]).slice(0, countedMax),
     gained: rescued.length > 0 || isBlocking ? movedWith(rescued) : undefined,
   };
 }

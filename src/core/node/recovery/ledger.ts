@@ -10,6 +10,7 @@ import { ledgerAttribute } from '../../health/report.ts';
 import { attributeLimits, changeAttribute } from '../attributes/attributes.ts';
 import type { NodeState } from '../state.ts';
 import { createRecovery, type LedgerEntry, type RecoveryState } from './recovery-state.ts';
+import { serviceOf } from './services.ts';
 
 export const freeMoves: number = 2;
 const pauses: BackOff = { firstUs: 600 * usPerSecond, longestUs: 86_400 * usPerSecond, doublesEvery: 1 };
@@ -112,6 +113,18 @@ export function readLedgers({ attributes, nowUs }: NodeState, recovery: Recovery
   if (read === recovery.exchanged.read) return;
   recovery.exchanged = { ...recovery.exchanged, read };
   merge(read, false);
+}
+
+/** The key of an entry is the name of one member, so it can change with the configuration. */
+export function followNewKeys(state: NodeState, recovery: RecoveryState): void {
+  for (const [former, entry] of [...recovery.ledger]) {
+    const key = serviceOf(state, former)?.ledgerKey ?? former;
+    if (key === former) continue;
+    const known = recovery.ledger.get(key);
+    recovery.ledger.delete(former);
+    if (known === undefined || isNewer(entry, known)) recovery.ledger.set(key, entry);
+    recovery.exchanged = { ...recovery.exchanged, isChanged: true };
+  }
 }
 
 /** A peer that has joined gets a new text, because it takes `nowUs` for the present. */

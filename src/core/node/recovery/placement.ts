@@ -3,6 +3,7 @@
 import { usPerMs } from '../../base/types.ts';
 import { isUnfit, shouldLeave, standingOf, troubleText } from '../../checks/standing.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
+import { dependenciesOf } from '../../config/resources/dependencies.ts';
 import { holdMs } from '../../health/course.ts';
 import {
   actionableSymptom,
@@ -70,7 +71,7 @@ export function placementsIn(state: NodeState): Placements | undefined {
   };
 }
 
-export function hostPlacement(state: NodeState, side: Side): Placement | undefined {
+function hostPlacement(state: NodeState, side: Side): Placement | undefined {
   const [own, other] = [hiddenOn(state, side), hiddenOn(state, otherSide(side))];
   const [sickness, relief = ''] = [isHealthFailoverOn(own) ? sicknessOf(own) : undefined, other.get(reliefAttribute)];
   const on = (kind: Placement['kind'], cause: string): Placement => ({
@@ -121,11 +122,12 @@ export function endWaitsForMoves(state: NodeState, former: NodeOptions): void {
 export function stopReasonOf(state: NodeState, key: string): 'planned' | 'failure' | 'complaint' | 'alone' {
   if (state.peer.presence !== 'up') return 'alone';
   const together = serviceOf(state, key)?.together ?? [key];
+  const needed = dependenciesOf([key], state.options.crm?.stopOrder, 'anyNode').keys();
   const hasFailed = (one: string): boolean => {
     const group = findGroup(state, one);
     return group !== undefined && (group.ownership === 'startFailed' || traitsOf(state).awaitsRecovery(state, group));
   };
-  if (together.some(hasFailed)) return 'failure';
+  if ([key, ...needed].some(hasFailed)) return 'failure';
   const placementOf = placementsIn(state);
   const isLeaving = (one: string): boolean => {
     const service = serviceOf(state, one);

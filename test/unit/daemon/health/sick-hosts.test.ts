@@ -225,7 +225,7 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       for (const node of nodeNames)
         expect((await statusOn(pair, node)).cluster?.verdict.reasons).toContainEqual(
           expect.objectContaining({
-            text: expect.stringContaining(`${group} moves in 9 min at the earliest`),
+            text: expect.stringContaining(`"${group}" moves in 9 min at the earliest`),
             advice: expect.stringContaining(`"pairbeat cleanup ${group}" on node2`),
           }),
         );

@@ -23,6 +23,7 @@ it.each([
   ...Object.keys(published),
   ...['#check:web', '#quorum', '#member'],
   ...[formerNodeAttribute, haCfDeviceAttribute, passiveDevicesAttribute, witnessAttribute],
+  'pairbeat-holds-follow',
   ...[noCarrierAttribute, checkBanAttribute, checkStayAttribute, pinAttribute].map((nameOf) => nameOf('web')),
 ])('lets not even root set or delete %s, from either node', (name) => {
   for (const { engine } of Object.values(withFailingCheck().members))

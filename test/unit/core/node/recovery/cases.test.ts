@@ -1,10 +1,20 @@
 /** Tests what a service's complaint causes in a running pair. `vip` belongs to node1, and fails back there. */
+
 import { expect, it } from 'vitest';
-import { complaintAttribute, fitnessAttribute, sicknessAttribute } from '../../../../../src/core/health/report.ts';
-import { countOf } from '../../../../../src/core/node/recovery/ledger.ts';
+import {
+  complaintAttribute,
+  fitnessAttribute,
+  settingAttribute,
+  sicknessAttribute,
+} from '../../../../../src/core/health/report.ts';
+import { managerOf } from '../../../../../src/core/node/managers.ts';
+import { settleRecovery } from '../../../../../src/core/node/recovery/cases.ts';
+import { complaintsAbout } from '../../../../../src/core/node/recovery/complaint.ts';
+import { countOf, writeEntry } from '../../../../../src/core/node/recovery/ledger.ts';
 import { stopReasonOf } from '../../../../../src/core/node/recovery/placement.ts';
 import { recoveryProblems } from '../../../../../src/daemon/status/recovery-report.ts';
 import { published } from '../../checks/attributes.ts';
+import { nodeWith } from '../node-changes.ts';
 import { type Name, TwoNodes } from '../two-nodes.ts';
 
 const nodeOf = (pair: TwoNodes, name: Name) => pair.members[name].engine.node;
@@ -29,8 +39,8 @@ function complain(pair: TwoNodes, restart = 'never', fitness = {}): TwoNodes {
   return set(pair, holder(pair), name, { cause: 'the request fails', restart }).run(1000);
 }
 
-const sickness = (pair: TwoNodes, node: Name, stage?: string): TwoNodes =>
-  set(pair, node, sicknessAttribute, stage ? { kind: 'systemd', cause: 'systemd is silent', stage } : undefined);
+const sickness = (pair: TwoNodes, node: Name, stage?: string, kind = 'systemd'): TwoNodes =>
+  set(pair, node, sicknessAttribute, stage ? { kind, cause: 'it is sick', stage } : undefined);
 
 it('restarts a service first, and moves it if it may not be restarted', () => {
   const pair = complain(settled(), 'now');
@@ -87,7 +97,8 @@ it("lets a host's symptom delay the recovery of its service for 30 s only", () =
 });
 
 it('moves a service to a host that has only just recovered, but not to a sick one', () => {
-  const pair = complain(sickness(settled(), 'node2', 'sick').run(100)).run(20_000);
+  const isOn = settled().command('node2', { verb: 'attribute', name: settingAttribute, value: '1 on', isHidden: true });
+  const pair = complain(sickness(isOn, 'node2', 'sick').run(100)).run(20_000);
   expect(holder(pair)).toBe('node1');
   expect(holder(sickness(pair, 'node2', 'recovering').run(1000))).toBe('node2');
 });
@@ -103,4 +114,49 @@ it('gives the reason of a stop for each service by itself', () => {
   expect(reasons()).toEqual(['complaint', 'planned']);
   pair.crash('node2').run(5000);
   expect(reasons()).toEqual(['alone', 'alone']);
+});
+
+it('recovers nothing for a request in a stall of both hosts, but moves a group for its check', () => {
+  const pair = sickness(sickness(settled(), 'node1', 'sick', 'hungDisk'), 'node2', 'sick', 'hungDisk');
+  expect(complain(pair, 'now').run(120_000).operations).toEqual([]);
+  for (const [node, state] of [
+    ['node2', 'passing'],
+    ['node1', 'failing'],
+  ] as const)
+    for (const [name, value] of Object.entries(published({ groups: ['vip'], state })))
+      pair.command(node, { verb: 'attribute', name, value });
+  expect(holder(pair.run(1000))).toBe('node2');
+});
+
+it('restarts a service although systemd is silent on both hosts', () => {
+  const pair = sickness(sickness(settled(), 'node1', 'sick'), 'node2', 'sick');
+  expect(complain(pair, 'now').run(31_000).operations).toContain('node1 start vip#0');
+});
+
+it('keeps the entry of a group that gets a new first member', () => {
+  const member = (id: string) => ({
+    id,
+    agent: 'Dummy',
+    call: id,
+    startTimeoutMs: 1,
+    stopTimeoutMs: 1,
+    within: ['site'],
+  });
+  const state = nodeWith({
+    crm: { resources: ['web', 'app'].map(member), stopOrder: { app: { dependsOn: ['web'] } } as never },
+  });
+  writeEntry(state, 'web', { count: 3, lastUs: state.nowUs });
+  settleRecovery(state, managerOf(state));
+  expect([countOf(state, 'app'), countOf(state, 'web')]).toEqual([3, 0]);
+});
+
+it("reads the peer's complaint about a renamed unit under its former name", () => {
+  const state = nodeWith({
+    groups: { shop: { atPeer: { ownership: 'running' } } },
+    report: { crm: { formerNames: { shop: 'web' } } as never },
+  });
+  Object.assign(state.groups[0]!.configuration.resources[0]!, { kind: 'call' });
+  state.attributes.incoming = { generation: state.peer.generation, upTo: 1 };
+  state.attributes.peerHidden = new Map([[complaintAttribute('web'), '{"cause":"it fails","restart":"never"}']]);
+  expect([...complaintsAbout(state, 'peer').keys()]).toEqual(['peer service shop']);
 });
