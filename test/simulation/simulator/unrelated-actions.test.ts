@@ -82,6 +82,10 @@ class Site {
   readonly #planners = new Map<string, Planner>();
   #edits: Edits;
   questions = 0;
+  changesAttributes = true;
+  readonly monitors: string[] = [];
+  /** The nodes that the last notification before a promotion named as demoted. */
+  announcedDemotion: string | undefined;
   #slow = '';
   isSlowCallRunning = false;
 
@@ -175,9 +179,10 @@ class Site {
       const { action, group, metaAttributes: meta = {} } = operation;
       const name = action === 'notify' ? `${meta['notify_type']}-${meta['notify_operation']}` : action;
       const call = `${name} ${group} ${machine.name}`;
-      if (action !== 'status') this.calls.push(call);
+      (action === 'status' ? this.monitors : this.calls).push(call);
+      if (name === 'pre-promote') this.announcedDemotion = meta['notify_demote_uname'];
       // As with real agents, a demotion changes an attribute, which aborts the plan.
-      if (action === 'stop' && group === 'db#promoted')
+      if (action === 'stop' && group === 'db#promoted' && this.changesAttributes)
         this.world.schedule(1000, () => machine.daemon?.command({ verb: 'attribute', name: 'role', value: 'replica' }));
       if (call !== this.#slow) return behave(operation);
       this.#slow = '';
@@ -254,6 +259,20 @@ describe.each([
       expect(shops).toHaveLength(action === 'stop' || action === 'removal' ? 0 : 1);
     });
   });
+
+  it.each(Object.keys(accidents))(
+    '%s does not wait for a slow probe on the peer that has just returned',
+    (accident) => {
+      const site = during(`status shop ${other}`, { primary, shopOn: primary }, (each) => {
+        each.machine(other).daemon!.requestStop();
+        each.wait(5);
+        each.machine(other).startDaemon();
+      });
+      const server = accidents[accident]!(site, primary, other);
+      expect(site.wait(20)).toBeLessThan(outageMaxS);
+      expect(site.runs('vip', server)).toBe(true);
+    },
+  );
 
   it.each(['a standby', 'a shutdown'])('%s moves the database while it stops the shop', (accident) => {
     const site = new Site({ primary, shopOn: primary });
@@ -346,4 +365,22 @@ it('many slow actions that end one after another cause few requests to the plann
   site.wait(5);
   expect(site.calls.filter((call) => call.startsWith('start extra'))).toHaveLength(30);
   expect(site.questions).toBeLessThan(15);
+});
+
+it('the end of a slow action does not keep the new primary from learning of the demotion', () => {
+  const site = slowActions['stop']!('node2');
+  site.changesAttributes = false;
+  site.slowDown('stop db#promoted node1');
+  site.commit({ primary: 'node2' });
+  site.wait(slowS + 10);
+  expect([site.runs('vip', 'node2'), site.announcedDemotion]).toEqual([true, 'node1']);
+});
+
+it('an instance that is being demoted stays unmonitored while plans are made around it', () => {
+  const site = during('stop db#promoted node1', { shopOn: 'node2' }, (each) => each.commit({ primary: 'node2' }));
+  site.monitors.length = 0;
+  site.kill('shop', 'node2');
+  site.wait(20);
+  expect(site.runs('shop', 'node2')).toBe(true);
+  expect(site.monitors).not.toContain('status db node1');
 });

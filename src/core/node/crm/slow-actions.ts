@@ -52,23 +52,19 @@ export function questionAround(state: NodeState, crm: CrmState): Omit<CrmQuestio
 }
 
 /**
- * Returns whether an action that the plan was made around has ended. That is ignored between the notifications of a
- * demotion and of the promotion, because the next plan would not tell the agent that this is a switchover.
+ * Returns whether an action that the plan was made around has ended. That is ignored from the notification of a
+ * demotion until the promotion has ended, because the next plan would not tell the agent that this is a switchover.
  */
 export function hasSlowActionEnded(
   state: NodeState,
   { plannedAround }: CrmState,
-  { tasks, begun, done }: RunningPlan,
+  { tasks, begun }: RunningPlan,
 ): boolean {
   if (plannedAround === undefined) return false;
-  const isSwitchingOver =
-    tasks.some(
-      ({ notify, afterFencing }, at) => notify?.operation === 'demote' && afterFencing !== true && begun.has(at),
-    ) &&
-    tasks.some(
-      ({ notify, afterFencing }, at) =>
-        notify?.operation === 'promote' && notify.type === 'pre' && afterFencing !== true && !done.has(at),
-    );
+  const notifications = (operation: string): number[] =>
+    tasks.flatMap(({ notify, afterFencing }, at) => (notify?.operation === operation && !afterFencing ? at : []));
+  if (notifications('demote').some((at) => begun.has(at)) && notifications('promote').some((at) => !begun.has(at)))
+    return false;
   const present = new Set(actionsInProgress(state).map(textOfAction));
-  return !isSwitchingOver && plannedAround.some((action) => !present.has(textOfAction(action)));
+  return plannedAround.some((action) => !present.has(textOfAction(action)));
 }
