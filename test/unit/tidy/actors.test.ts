@@ -8,7 +8,7 @@ const root = join(import.meta.dirname, '../../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 const actions = [
-  /\b(stopGroup|stopRoleFirst|releaseAddresses|changeGroup|askStandby|failResource|beginMigration)\(state/,
+  /\b(stopGroup|stopRoleFirst|releaseAddresses|changeGroup|askStandby|rescue|failResource|beginMigration)\(state/,
   /\b(mustFencePeer|fencesSickPeer|fencing\.ordered) = |push\(\{\s*type: '(fence|resetByWatchdog)'/,
   /\bcommand\(\s*\{\s*verb: '(standby|takeover|setStandby|fence|failures)'/,
   /systemctl'?(\(|, )(unit, )?'(stop|kill|restart|reboot)'|(args:|engine,) \['stop', |action: 'stop', timeoutMs|'disconnect', '--force'/,
