@@ -42,6 +42,10 @@ export const sickHostMessages = {
     what: 'Faults have moved {group} {count} times. For {minutes} min, only a lost node or a command moves it again.',
     advice: 'If the cause is repaired, "pairbeat cleanup {group}" ends that wait.',
   },
+  'recovery-stays': {
+    what: 'Faults have moved {group} {count} times, so it does not fail back for {failbackMinutes} min.',
+    advice: 'If the cause is repaired, "pairbeat cleanup {group}" ends that wait.',
+  },
   'recovery-held': {
     what: 'No service returns to {node} until that host has been well for 45 s.',
     advice: '"pairbeat move {node}" does not wait.',

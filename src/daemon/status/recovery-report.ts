@@ -3,7 +3,7 @@
 import type { Problem } from '../../core/base/result.ts';
 import { usPerSecond } from '../../core/base/types.ts';
 import type { Placement } from '../../core/node/crm-plan.ts';
-import { countOf, nextMoveUs } from '../../core/node/recovery/ledger.ts';
+import { entryOf, nextFailbackUs, nextMoveUs } from '../../core/node/recovery/ledger.ts';
 import { placementsIn } from '../../core/node/recovery/placement.ts';
 import { otherSide, type Service, sides } from '../../core/node/recovery/recovery-state.ts';
 import { serviceOf, servicesOf } from '../../core/node/recovery/services.ts';
@@ -13,10 +13,14 @@ import type { GroupReport, StatusReport } from '../../protocol/status.ts';
 
 const notesMax = 4;
 
+const minutesUntil = (endUs: number, nowUs: number): number =>
+  Math.max(1, Math.ceil((endUs - nowUs) / (60 * usPerSecond)));
+
 const pauseOf = (node: NodeState, { id, ledgerKey }: Service, nowUs: number): Problem['fields'] => ({
   group: id,
-  count: countOf(node, ledgerKey),
-  minutes: Math.max(1, Math.ceil((nextMoveUs(node, ledgerKey) - nowUs) / (60 * usPerSecond))),
+  count: entryOf(node, ledgerKey)?.count ?? 0,
+  minutes: minutesUntil(nextMoveUs(node, ledgerKey), nowUs),
+  failbackMinutes: minutesUntil(nextFailbackUs(node, ledgerKey), nowUs),
 });
 
 /** Of the services that share an entry of the ledger, an administrator knows a group better than a role. */
@@ -48,9 +52,12 @@ export function recoveryNotes(node: NodeState, nowUs: number): Pick<StatusReport
     code === 'recovery-waits' ? fields['group'] : [],
   );
   const paused = [...node.recovery.ledger.keys()]
-    .flatMap((key) => (nowUs < nextMoveUs(node, key) && serviceWith(node, key)) || [])
+    .flatMap((key) => (nowUs < nextFailbackUs(node, key) && serviceWith(node, key)) || [])
     .filter(({ id }) => !shown.includes(id))
-    .map((service) => ({ code: 'recovery-paused', fields: pauseOf(node, service, nowUs) }));
+    .map((service) => ({
+      code: nowUs < nextMoveUs(node, service.ledgerKey) ? 'recovery-paused' : 'recovery-stays',
+      fields: pauseOf(node, service, nowUs),
+    }));
   const placementOf = placementsIn(node);
   const isHeldOff = (placement?: Placement): boolean => placement?.kind === 'hold' && placement.source === 'host';
   const held = sides

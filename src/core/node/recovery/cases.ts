@@ -25,7 +25,16 @@ import type { Manager } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { arbitrate, never, restartUs, stopUs, type Verdict } from './arbiter.ts';
 import { type Complaint, checksOn, complaintsAbout, hasTrouble, hiddenOn } from './complaint.ts';
-import { countOf, followNewKeys, forgetLeft, nextMoveUs, publishLedger, readLedgers, writeEntry } from './ledger.ts';
+import {
+  countOf,
+  followNewKeys,
+  forgetLeft,
+  nextFailbackUs,
+  nextMoveUs,
+  publishLedger,
+  readLedgers,
+  writeEntry,
+} from './ledger.ts';
 import {
   type Case,
   createRecovery,
@@ -56,7 +65,7 @@ export function settleRecovery(state: NodeState, manager: Manager): void {
   followNewKeys(state, recovery);
   noteSymptoms(state, recovery);
   for (const one of recovery.cases.values()) countArrivals(state, one);
-  const dueUs = [...recovery.ledger.keys()].map((key) => nextMoveUs(state, key));
+  const dueUs = [...recovery.ledger.keys()].flatMap((key) => [nextMoveUs(state, key), nextFailbackUs(state, key)]);
   const open = new Set<Case>();
   let relief: Relief | undefined;
   for (const side of stageOf(state) === 'member' ? sides : [])

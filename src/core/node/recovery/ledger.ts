@@ -34,6 +34,15 @@ export function nextMoveUs(state: NodeState, key: string): Microseconds {
   return count < freeMoves ? 0 : entryOf(state, key)!.lastUs + pauseUsAfter(count);
 }
 
+/** A failback at the end of each pause would double the moves of a fault's first hour. */
+const failbackUsAfter = ({ count, lastUs }: LedgerEntry): Microseconds =>
+  count < freeMoves ? 0 : lastUs + Math.max(pauseUsAfter(count), 3600 * usPerSecond);
+
+export function nextFailbackUs(state: NodeState, key: string): Microseconds {
+  const entry = entryOf(state, key);
+  return entry === undefined ? 0 : failbackUsAfter(entry);
+}
+
 export function writeEntry(state: NodeState, key: string, entry: Omit<LedgerEntry, 'serial'>): void {
   state.recovery ??= createRecovery();
   const { recovery } = state;
@@ -46,7 +55,7 @@ export function forgetLeft(state: NodeState, recovery: RecoveryState, key: strin
   const { left, ...entry } = recovery.ledger.get(key) ?? { serial: 0, count: 0, lastUs: 0 };
   if (left === undefined) return;
   // An expired entry would be dropped before the peer has seen it.
-  const isExpired = hasExpired(entry, state.nowUs);
+  const isExpired = !isCurrent(entry, state.nowUs);
   recovery.ledger.set(
     key,
     isExpired ? { serial: entry.serial + 1, count: 0, lastUs: state.nowUs - pauses.firstUs } : entry,
@@ -88,7 +97,7 @@ const parsePublished: JsonParser<Published> = jsonParser({
 });
 
 const isCurrent = (entry: LedgerEntry, nowUs: Microseconds): boolean =>
-  entry.left !== undefined || !hasExpired(entry, nowUs);
+  entry.left !== undefined || !hasExpired(entry, nowUs) || nowUs < failbackUsAfter(entry);
 
 /** Both nodes may write an entry at the same moment, and must then agree on one. */
 const isNewer = (one: LedgerEntry, other: LedgerEntry): boolean =>

@@ -19,7 +19,7 @@ import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { isInTransit } from './cases.ts';
 import { checksOn, hasTrouble, hiddenOn } from './complaint.ts';
-import { countOf, entryOf, nextMoveUs, writeEntry } from './ledger.ts';
+import { entryOf, nextFailbackUs, writeEntry } from './ledger.ts';
 import { otherSide, type Service, type Side, sides } from './recovery-state.ts';
 import { holdsAny, serviceOf, servicesOf } from './services.ts';
 
@@ -87,10 +87,10 @@ function hostPlacement(state: NodeState, side: Side): Placement | undefined {
 
 /** A failback during the pause could put the service on a failing node that it may not leave. */
 function ledgerHold(state: NodeState, { ledgerKey, together }: Service, side: Side): Placement | undefined {
-  const left = entryOf(state, ledgerKey)?.left;
+  const { left, count } = entryOf(state, ledgerKey) ?? {};
   if (left?.node === state.options[side]) return { kind: 'hold', source: 'ledger', cause: left.cause };
-  if (state.nowUs >= nextMoveUs(state, ledgerKey) || !holdsAny(state, otherSide(side), together)) return undefined;
-  return { kind: 'hold', source: 'ledger', cause: `faults have moved it ${countOf(state, ledgerKey)} times` };
+  if (state.nowUs >= nextFailbackUs(state, ledgerKey) || !holdsAny(state, otherSide(side), together)) return undefined;
+  return { kind: 'hold', source: 'ledger', cause: `faults have moved it ${count} times` };
 }
 
 function isReleased(state: NodeState, { ledgerKey }: Service): boolean {

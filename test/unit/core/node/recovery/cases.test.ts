@@ -12,7 +12,7 @@ import { settleRecovery } from '../../../../../src/core/node/recovery/cases.ts';
 import { complaintsAbout } from '../../../../../src/core/node/recovery/complaint.ts';
 import { countOf, writeEntry } from '../../../../../src/core/node/recovery/ledger.ts';
 import { stopReasonOf } from '../../../../../src/core/node/recovery/placement.ts';
-import { recoveryProblems } from '../../../../../src/daemon/status/recovery-report.ts';
+import { recoveryNotes, recoveryProblems } from '../../../../../src/daemon/status/recovery-report.ts';
 import { published } from '../../checks/attributes.ts';
 import { nodeWith } from '../node-changes.ts';
 import { type Name, TwoNodes } from '../two-nodes.ts';
@@ -37,6 +37,12 @@ function complain(pair: TwoNodes, restart = 'never', fitness = {}): TwoNodes {
   const name = complaintAttribute(nodeOf(pair, 'node1').groups[0]!.configuration.resources[0]!.written);
   set(pair, holder(pair), fitnessAttribute, { rescues: [], restarts: ['vip'], moves: ['vip'], ...fitness });
   return set(pair, holder(pair), name, { cause: 'the request fails', restart }).run(1000);
+}
+
+function check(pair: TwoNodes, node: Name, state: 'passing' | 'failing'): TwoNodes {
+  for (const [name, value] of Object.entries(published({ groups: ['vip'], state })))
+    pair.command(node, { verb: 'attribute', name, value });
+  return pair;
 }
 
 const sickness = (pair: TwoNodes, node: Name, stage?: string, kind = 'systemd'): TwoNodes =>
@@ -76,14 +82,22 @@ it('moves a service twice at once, and blames no node when it fails again', () =
   expect(holder(pair.run(5000))).toBe('node2');
 });
 
+it('fails back only an hour after the second move', () => {
+  const pair = TwoNodes.settled({ autoFailback: true, keepaliveMs: 10_000, deadtimeMs: 30_000, initdeadMs: 60_000 });
+  check(pair, 'node2', 'passing');
+  const states = ['failing', 'passing', 'failing', 'passing'] as const;
+  const holders = states.map((state) => holder(check(pair, 'node1', state).run(20_000)));
+  expect(holders).toEqual(['node2', 'node1', 'node2', 'node2']);
+  expect(holder(pair.run(3_550_000))).toBe('node2');
+  const node = nodeOf(pair, 'node2');
+  expect(JSON.stringify(recoveryNotes(node, node.nowUs))).toContain('does not fail back for 1 min');
+  expect(holder(pair.run(20_000))).toBe('node1');
+});
+
 it('counts the moves of all sources together, and keeps the count through the restart of either node', () => {
   const pair = complain(settled());
-  const check = (node: Name, state: 'passing' | 'failing'): void => {
-    for (const [name, value] of Object.entries(published({ groups: ['vip'], state })))
-      pair.command(node, { verb: 'attribute', name, value });
-  };
-  check('node1', 'passing');
-  check('node2', 'failing');
+  check(pair, 'node1', 'passing');
+  check(pair, 'node2', 'failing');
   expect(holder(pair.run(1000))).toBe('node1');
   for (const name of ['node2', 'node1'] as const) pair.restartDaemon(name).run(3000);
   expect(holder(complain(pair).run(20_000))).toBe('node1');
