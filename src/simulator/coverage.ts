@@ -206,7 +206,17 @@ export const witnessPoints = [
   'trial: restart in place',
 ] as const;
 
-export type CoveragePoint = (typeof coveragePoints)[number] | (typeof witnessPoints)[number];
+/** The points that a batch with complaints must reach. */
+export const complaintPoints = [
+  'recovery move',
+  'recovery move after a pause',
+  'recovery move after an expired count',
+  'sick host fenced',
+  'failback after a recovery move',
+  'failing service waits for the ledger',
+] as const;
+
+export type CoveragePoint = (typeof coveragePoints | typeof witnessPoints | typeof complaintPoints)[number];
 
 export class CoverageCounters {
   readonly counts = new Map<CoveragePoint, number>(coveragePoints.map((name) => [name, 0]));

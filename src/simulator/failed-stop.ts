@@ -21,3 +21,7 @@ export function peerReportsFailure({ engine, machine }: Daemon): boolean {
       task !== 'monitor' || !harmlessCodes.includes(exitCode) || (exitCode === 0 && resource.endsWith(promotedSuffix)),
   );
 }
+
+/** Returns whether the last report that this node has received about its peer's host calls it sick. */
+export const peerReportsSickness = ({ engine }: Daemon): boolean =>
+  engine.node.attributes.peerHidden.get('#host-sickness')?.includes('"stage":"sick"') === true;

@@ -9,9 +9,11 @@ import type { Checker } from './checker.ts';
 import { createCoverageObserver } from './coverage-observer.ts';
 import { createDeviceWaitChecker } from './device-wait.ts';
 import { createLeaseChecker } from './lease.ts';
+import { Moves } from './moves.ts';
 import { createNeedlessStartChecker } from './needless-start.ts';
 import { createPingNodeChecker } from './ping-nodes.ts';
 import { createReferenceChecker } from './reference-checker.ts';
+import { createRescueChecker } from './rescue.ts';
 import { createRetryChecker } from './retries.ts';
 import { Overlaps } from './s1-overlaps.ts';
 import { createSingleOwnerChecker } from './s1-single-owner.ts';
@@ -36,6 +38,7 @@ import { createSplitBrainChecker } from './split-brain.ts';
 
 /** A caller that reports the overlaps of the run passes its own record of them. */
 export function allCheckers(overlaps: Overlaps = new Overlaps()): readonly Checker[] {
+  const moves = new Moves();
   return [
     createSingleOwnerChecker(),
     overlaps,
@@ -75,6 +78,8 @@ export function allCheckers(overlaps: Overlaps = new Overlaps()): readonly Check
     createHonestStatusChecker(),
     createLeaseChecker(),
     createDeviceWaitChecker(),
+    moves,
+    createRescueChecker(moves),
     createCoverageObserver(),
   ];
 }

@@ -27,6 +27,8 @@ export interface Checker {
   stopOrdered?(world: World, machine: Machine, group: string): void;
   /** Called when a resource really stops, also through a crash or a power loss. */
   stopped?(world: World, node: number, instance: Instance): void;
+  /** Called once a second in a run with complaints. */
+  probed?(world: World): void;
   /** Called just before the watchdog resets a machine. */
   watchdogFires?(world: World, machine: Machine): void;
 }

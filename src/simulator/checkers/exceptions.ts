@@ -46,6 +46,7 @@ export const checkerExceptions = [
   'S6: an operator fences a peer that left resources running',
   "S6: a resource that the peer's guardian left is managed again",
   'S6: the peer reports a failure',
+  'S6: the peer reports itself sick',
   'S6: an outvoted peer without a watchdog does not respond',
   'S6: the peer was never heard',
   'S7: a fencing from before wait_for_all has succeeded',

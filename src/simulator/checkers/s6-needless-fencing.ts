@@ -8,7 +8,7 @@
  */
 
 import { usPerMs } from '../../core/base/types.ts';
-import { peerReportsFailure } from '../failed-stop.ts';
+import { peerReportsFailure, peerReportsSickness } from '../failed-stop.ts';
 import { mayFenceOneWayPeer } from '../one-way-peer.ts';
 import { presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
@@ -46,6 +46,7 @@ export function createNeedlessFencingChecker(): Checker {
       // A live peer may be fenced while its keepalives report a failed stop or, in crm mode, another resource failure
       // to which `on-fail=fence` could apply.
       if (isExcused('S6: the peer reports a failure', peerReportsFailure(daemon))) return;
+      if (isExcused('S6: the peer reports itself sick', peerReportsSickness(daemon))) return;
       if (isExcused('S6: an outvoted peer without a watchdog does not respond', mayFenceOneWayPeer(daemon))) return;
       const silentMs = (machine.clock() - peer.lastStatusUs) / usPerMs;
       if (peer.heard === 'up' || silentMs < peer.deadtimeMs)

@@ -16,6 +16,7 @@
 import { adversary, flapping, sizeLoss } from './adversary.ts';
 import { death, failingDisk, lyingStatus, slowAgents, slowDisk, startFailure, stopFailure } from './agents.ts';
 import { attributeChange } from './attributes.ts';
+import { complaint } from './complaints.ts';
 import { bitRot, plugPulled } from './disk.ts';
 import { failedStarts } from './failed-starts.ts';
 import type { FaultKind } from './fault.ts';
@@ -93,6 +94,7 @@ const table = {
   keyRotation,
   wallJump,
   attributeChange,
+  complaint,
   ...witnessFaults,
 } satisfies Record<string, FaultKind>;
 

@@ -44,6 +44,8 @@ export class Agents {
   readonly withoutStatus = new Set<string>();
   /** The status results that a scenario forces, by `group#index`. */
   readonly forcedStatus = new Map<string, OperationOutcome>();
+  /** The time at which the last stop that hangs on a sick host times out. */
+  hungUntilUs = 0;
   readonly #world: World;
   /** This machine's seeded random sources. Durations, failures and status results each have their own. */
   readonly #streams: Streams;
@@ -78,6 +80,10 @@ export class Agents {
       // A broken agent also fails the demotion of an instance that does not run.
       const isBroken = this.broken.get(`${operation.group}#${operation.index}`) === 'stop';
       return { tookUs, outcome: isBroken ? 'failed' : 'done', runsAfterwards: false };
+    }
+    if (action === 'stop' && operation.resource.type !== 'IPaddr' && this.#world.complaints?.blocksStops(this.#node)) {
+      this.hungUntilUs = this.#world.nowUs + operation.timeoutMs * usPerMs;
+      return { tookUs: operation.timeoutMs * usPerMs, outcome: 'timeout', runsAfterwards: true };
     }
     if (this.shortLived.has(operation.group)) return { tookUs, outcome: 'done', runsAfterwards: false };
     if (!this.#fails(operation, action)) return { tookUs, outcome: 'done', runsAfterwards: action === 'start' };

@@ -8,6 +8,7 @@
  */
 
 import { crmResource } from '../../core/config/crm-configuration.ts';
+import { ledgerAttribute } from '../../core/health/report.ts';
 import { isAddressResource } from '../../core/network/view.ts';
 import type { CrmPlan } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
@@ -24,6 +25,8 @@ import type { Machine } from './machine.ts';
  */
 export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello): NodeEvent {
   const { generation } = engine.transport;
+  // Only the runs with complaints inherit an attribute.
+  const ledger = machine.world.complaints && machine.lastBooted?.engine.node.attributes.hidden.get(ledgerAttribute);
   return {
     type: 'boot',
     nowUs: machine.clock(),
@@ -52,6 +55,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     ...(written.leaseRecord === undefined ? {} : { leaseRecord: written.leaseRecord }),
     // `lastBooted` is the previous daemon since the machine was powered on, if there was one.
     ...(machine.lastBooted === undefined ? {} : { predecessor: predecessorOf(machine.lastBooted) }),
+    ...(ledger !== undefined && { attributes: [{ name: ledgerAttribute, value: ledger, isHidden: true }] }),
   };
 }
 

@@ -71,6 +71,7 @@ function crmConfiguration(files: Setup): CrmConfiguration {
       stopTimeoutMs,
       ...(isShared === undefined ? {} : { isShared }),
       ...(roleOf === undefined ? {} : { roleOf }),
+      ...files.cibFacts?.[key],
     })),
     requiresFencing: fencing !== undefined && files.isFencingDisabled !== true,
     isStartFailureFatal: true,

@@ -10,7 +10,7 @@
 import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
 import type { FenceAction, FenceOutcome, FencePower } from '../../core/node/fencing/settings.ts';
-import { peerReportsFailure } from '../failed-stop.ts';
+import { peerReportsFailure, peerReportsSickness } from '../failed-stop.ts';
 import { mayFenceOneWayPeer } from '../one-way-peer.ts';
 import type { Daemon } from './daemon.ts';
 import { Draw } from './draw.ts';
@@ -263,8 +263,10 @@ export class FenceDevices {
     const effectInUs = waitsUs + Math.round(tookUs * 0.9);
     if (hasEffect(behaviour)) attempt.dueUs = world.nowUs + effectInUs + laterUs;
     if (behaviour === 'works' && waitsUs + tookUs < limitUs) attempt.confirmsUs = world.nowUs + waitsUs + tookUs;
+    // The fencing of a sick peer is not cancelled by its recovery, because the power may go all the same.
+    const isForSickness = peerReportsSickness(daemon);
     const judge = (): void => {
-      if (laterUs === 0 && !attempt.isCancelled) this.#checkTargetIsLost(machine, daemon, host, hit);
+      if (laterUs === 0 && !attempt.isCancelled && !isForSickness) this.#checkTargetIsLost(machine, daemon, host, hit);
     };
     // An attempt cannot be cancelled after its timeout, so the sender is judged by what it knew at that time.
     if (hasEffect(behaviour) && effectInUs > limitUs) world.schedule(limitUs, judge);

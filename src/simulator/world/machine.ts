@@ -153,6 +153,7 @@ export class Machine {
     this.host = undefined;
     this.disk.powerLost();
     this.kernel.powerLost();
+    this.world.complaints?.powerLost(this);
     this.world.configurations?.powerLost(this);
     // The machine is now really off, so an earlier false confirmation no longer excuses anything.
     this.world.fences.falseConfirmations.powerLost(this);

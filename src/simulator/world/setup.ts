@@ -6,6 +6,7 @@
 import { nonEmpty } from '../../core/base/non-empty.ts';
 import { groupKey, type LinkId, linkId, type NodeName, nodeName } from '../../core/base/types.ts';
 import type { GroupConfiguration } from '../../core/config/configuration.ts';
+import type { CrmResource } from '../../core/config/crm-configuration.ts';
 import type { MonitoringOptions } from '../../core/config/resources/monitoring.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { NodeSettings } from '../../core/node/settings.ts';
@@ -29,6 +30,8 @@ export interface Setup {
    */
   readonly serviceNetwork?: boolean;
   readonly groups: readonly GroupConfiguration[];
+  /** The keys of the groups that move together, for each service. Only a pair that has this list gets complaints. */
+  readonly services?: readonly (readonly string[])[];
   /**
    * Whether the pair runs in crm mode. Each group is then one CIB resource, and `WorldOptions.planner`, the stand-in
    * for the process that runs the scheduler, places it.
@@ -41,6 +44,8 @@ export interface Setup {
   readonly daemonSettings?: readonly NodeSettings[];
   /** The digest of the CIB version that `groups` come from. Requests to the planner refer to it. */
   readonly crmDigest?: string;
+  /** What else that CIB version says about each resource, such as the group that it belongs to. */
+  readonly cibFacts?: Readonly<Record<string, Partial<CrmResource>>>;
   /** The stop order of that CIB version. Resources start in the reverse order. */
   readonly stopOrder?: StopOrderTable;
   /** The resources that this CIB version makes unmanaged, by node. */

@@ -18,6 +18,7 @@ import { usesReferenceModel } from '../checkers/reference-checker.ts';
 import { CoverageCounters, type CoveragePoint } from '../coverage.ts';
 import { FaultCounts } from '../matrix.ts';
 import { Adversary } from './adversary.ts';
+import { Complaints } from './complaints.ts';
 import type { Configurations } from './configurations.ts';
 import type { Daemon } from './daemon.ts';
 import { Draw } from './draw.ts';
@@ -78,6 +79,7 @@ export class World {
   readonly fences: FenceDevices;
   readonly witness: SimWitness | undefined;
   readonly adversary: Adversary;
+  readonly complaints: Complaints | undefined;
   readonly configurations: Configurations | undefined;
   /** Whether the reference model checks every start in this run. */
   readonly usesReferenceModel: boolean;
@@ -126,6 +128,7 @@ export class World {
     this.fences = new FenceDevices(this);
     this.witness = options.setup.witness && new SimWitness(this, options.setup.witness);
     this.adversary = new Adversary(this);
+    this.complaints = options.setup.services && new Complaints(this);
     this.#checkers = [...options.checkers];
     this.configurations = options.configurations?.(this);
     if (this.configurations !== undefined) this.#checkers.push(this.configurations);
@@ -135,6 +138,7 @@ export class World {
     };
     this.truth.onStopped = (node, instance) => {
       this.machines[node]!.kernel.setLifetime(instance.written, undefined);
+      this.complaints?.stopped(this.machines[node]!, instance.written);
       for (const checker of this.#checkers) checker.stopped?.(this, node, instance);
     };
   }
@@ -250,6 +254,11 @@ export class World {
   /** Tells the checkers that the watchdog is about to reset this machine. */
   watchdogFires(machine: Machine): void {
     for (const checker of this.#checkers) checker.watchdogFires?.(this, machine);
+  }
+
+  /** Tells the checkers that the hosts and services have been examined. */
+  probed(): void {
+    for (const checker of this.#checkers) checker.probed?.(this);
   }
 
   violate(checker: string, text: string): void {

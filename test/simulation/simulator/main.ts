@@ -7,7 +7,7 @@
  *     npm test -- sim --merge FILE FILE ...            add up the results that --save wrote
  *     npm test -- sim --matrix [WORD ...] [--every N] [--variants N] [--trace]   the recovery matrix
  *
- * `--crm` selects crm mode, and `--witness` pairs with a witness.
+ * `--crm` selects crm mode, `--witness` pairs with a witness, and `--complaints` sick hosts and failing services.
  * Each seed is one deterministic run. The exit code is 1 after a violation, or if a batch of
  * at least the standard size misses its coverage.
  */
@@ -17,6 +17,7 @@ import { nodeHashes as realHashes } from '../../../src/io/system/hashes.ts';
 import { parseArguments } from '../../support/arguments.ts';
 import { describeResult, exitCode, type Result, record } from '../../support/results.ts';
 import { type Extent, type ManyOptions, mergeFiles, runMany } from './batch.ts';
+import { complaintSeedsFrom } from './complaint-runs.ts';
 import { witnessSeedsFrom } from './draw-witness.ts';
 import { lives, runsWithUpgrades } from './modes.ts';
 import { reportSkippedUpgrades } from './previous/skip.ts';
@@ -33,6 +34,7 @@ const { values, positionals } = parseArguments({
     first: { type: 'string' },
     crm: { type: 'boolean', default: false },
     witness: { type: 'boolean', default: false },
+    complaints: { type: 'boolean', default: false },
     minutes: { type: 'string' },
     hours: { type: 'string' },
     jobs: { type: 'string', default: String(availableParallelism()) },
@@ -56,9 +58,11 @@ const { values, positionals } = parseArguments({
 
 const manager = values.crm ? 'crm' : 'haresources';
 
-/** Moves a seed into the range of the pairs with a witness, if those were asked for. */
-const seedOf = (given: number): number =>
-  values.witness && given < witnessSeedsFrom ? given + witnessSeedsFrom : given;
+/** Moves a seed into the range of the pairs with complaints or a witness, if those were asked for. */
+function seedOf(given: number): number {
+  const from = values.complaints ? complaintSeedsFrom : values.witness ? witnessSeedsFrom : 0;
+  return given < from ? given + from : given;
+}
 
 async function main(): Promise<number> {
   reportSkippedUpgrades();
@@ -102,7 +106,7 @@ function hashesOption() {
 function report(totals: Totals): number {
   const asked = standardOf(values);
   const checks =
-    totals.seeds >= asked.seeds ? checksOf(totals, asked) : [...checksOf(totals, undefined), faultRate(totals)];
+    totals.seeds >= asked.seeds ? checksOf(totals, asked) : [...checksOf(totals, undefined), faultRate(totals, asked)];
   if (!values.json) for (const line of textReport(totals)) console.log(line);
   const results = checks.map(
     ({ text, ok, problems }): Result => ({

@@ -1,5 +1,6 @@
 /** Maps a seed to its simulation plan and its run function, for each of the two modes. */
 import type { Plan } from '../../../src/simulator/plan.ts';
+import { complaintsPlan, hasComplaints, runComplaints } from './complaint-runs.ts';
 import { commitsPlan, runCommits } from './crm-commits.ts';
 import { fencingTogglePlan, maintenancePlan, runMaintenance } from './crm-maintenance.ts';
 import { crmPlan, everyFaultFrom, runCrm } from './crm-runs.ts';
@@ -45,10 +46,15 @@ export const lives = {
 export type ManagerName = keyof typeof lives;
 
 /**
- * Returns the runs of the simulator's command line, which add upgrades from the previous release. If the earlier
+ * Returns the runs of the simulator's command line, which add complaints, or upgrades from the previous release. If the earlier
  * releases are not available, every pair runs the present one, and the caller must call `reportSkippedUpgrades`.
  */
 export function runsWithUpgrades(manager: ManagerName): ModeRuns {
   const withReleases = whyNoEarlierCores() === undefined ? withRollingUpgrades : withOneRelease;
-  return { ...lives[manager], plan: (seed) => withReleases(lives[manager].plan(seed)) };
+  const { firstSeed, plan, run } = lives[manager];
+  return {
+    firstSeed,
+    plan: (seed) => (hasComplaints(seed) ? complaintsPlan(seed, manager === 'crm') : withReleases(plan(seed))),
+    run: (drawn, options) => (drawn.setup.services === undefined ? run : runComplaints)(drawn, options),
+  };
 }

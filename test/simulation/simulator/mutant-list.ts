@@ -12,6 +12,7 @@ import { mutantsOfClones } from './mutants-of-clones.ts';
 import { mutantsOfExceptions } from './mutants-of-exceptions.ts';
 import { mutantsOfFallback } from './mutants-of-fallback.ts';
 import { mutantsOfFenceRaces } from './mutants-of-fence-races.ts';
+import { mutantsOfRecovery } from './mutants-of-recovery.ts';
 import { mutantsOfUpgrades } from './mutants-of-upgrades.ts';
 import { mutantsOfWitness } from './mutants-of-witness.ts';
 import type { SituationName } from './mutation/situations.ts';
@@ -26,6 +27,8 @@ export interface Mutant {
   readonly by?: string;
   /** Whether the seeds to try are those of pairs with a witness. */
   readonly needsWitness?: true;
+  /** If this is set, the seeds to try are those with complaints, in this mode. */
+  readonly complaints?: 'haresources' | 'crm';
   /** The name of a scenario in test/simulation/scenarios whose trace must change. */
   readonly scenario?: string;
   /** The path of a unit or contract test that must fail. */
@@ -901,6 +904,7 @@ const mutantsOfRules: readonly Mutant[] = [
   ...mutantsOfUpgrades,
   ...mutantsOfWitness,
   ...mutantsOfFallback,
+  ...mutantsOfRecovery,
 ];
 
 export const mutants: readonly Mutant[] = [...mutantsOfRules, ...mutantsOfExceptions(mutantsOfRules)];

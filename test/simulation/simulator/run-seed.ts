@@ -126,6 +126,8 @@ function recover(world: World, faults: Faults): void {
     for (const machine of world.machines) cleanUp(world, machine, undefined);
   }
   converge(world, false);
+  // The trials assume that a returning node may get its groups back at once.
+  if (world.complaints !== undefined) return;
   if (world.witness === undefined) loseOneForGood(world);
   else runWitnessTrial(world, () => converge(world, false));
 }

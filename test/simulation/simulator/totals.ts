@@ -6,6 +6,7 @@
 import { coveragePoints } from '../../../src/simulator/coverage.ts';
 import { addMatrix, emptyMatrix, type Matrix } from '../../../src/simulator/matrix.ts';
 import type { Violation } from '../../../src/simulator/world/world.ts';
+import { hasComplaints } from './complaint-runs.ts';
 import { type OverlapSum, sumsOf } from './overlap-report.ts';
 import type { Outcome } from './run-seed.ts';
 
@@ -95,8 +96,9 @@ export function addResult(totals: Totals, result: Result): void {
     faults,
     overlaps: sumsOf(seed, result.overlaps),
   });
-  // A run that ended early with a violation says nothing about the rate of faults.
-  if (violation === undefined)
+  // A run that ended early with a violation says nothing about the rate of faults. Nor does one with complaints,
+  // each of which strikes again and again.
+  if (violation === undefined && !hasComplaints(seed))
     totals.leastFaultsPerMinute = Math.min(totals.leastFaultsPerMinute, faults / (result.faultPhaseUs / 60e6));
   totals.digest = (totals.digest + Math.imul(hash ^ seed, 0x9e3779b1)) >>> 0;
 }

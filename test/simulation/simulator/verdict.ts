@@ -3,7 +3,7 @@
  * reaches few situations proves little, and must not pass.
  */
 
-import { type CoveragePoint, coveragePoints, witnessPoints } from '../../../src/simulator/coverage.ts';
+import { type CoveragePoint, complaintPoints, coveragePoints, witnessPoints } from '../../../src/simulator/coverage.ts';
 import { faultNames } from '../../../src/simulator/faults/kinds.ts';
 import { witnessFaults } from '../../../src/simulator/faults/witness.ts';
 import { emptyCells } from '../../../src/simulator/matrix.ts';
@@ -19,13 +19,34 @@ export interface Standard {
   readonly spared?: readonly string[];
   /** The coverage points that are required. The default is those of haresources mode without a witness. */
   readonly points?: readonly CoveragePoint[];
+  /** The lowest average rate of faults. The default is one a minute. */
+  readonly faultsPerMinute?: number;
 }
 
 /** The batch of the release tier. */
-export const standard: Standard = { seeds: 900, hoursMin: 100, faultsMin: 5000, spared: Object.keys(witnessFaults) };
+export const standard: Standard = {
+  seeds: 900,
+  hoursMin: 100,
+  faultsMin: 5000,
+  spared: [...Object.keys(witnessFaults), 'complaint'],
+};
 
 /** Returns the standard of a batch. One with a witness is smaller, so it is judged by fewer points. */
-export function standardOf({ crm, witness }: { readonly crm: boolean; readonly witness: boolean }): Standard {
+export function standardOf({
+  crm,
+  witness,
+  complaints,
+}: Partial<Record<'crm' | 'witness' | 'complaints', boolean>>): Standard {
+  // A complaint lasts for up to hours, so there are few of them.
+  if (complaints)
+    return {
+      seeds: 1000,
+      hoursMin: 100,
+      faultsMin: 2000,
+      spared: faultNames,
+      points: complaintPoints,
+      faultsPerMinute: 0.01,
+    };
   const hasReleases = whyNoEarlierCores() === undefined;
   const ofReleases = hasReleases ? releasePoints : [];
   if (witness)
@@ -68,7 +89,8 @@ export function checksOf(totals: Totals, asked: Standard | undefined): Check[] {
   return asked === undefined ? always : [...always, ...coverage(totals, asked)];
 }
 
-function coverage(totals: Totals, { hoursMin, faultsMin, spared = [], points = coveragePoints }: Standard): Check[] {
+function coverage(totals: Totals, asked: Standard): Check[] {
+  const { hoursMin, faultsMin, spared = [], points = coveragePoints } = asked;
   const never = points.filter((name) => !(totals.sometimes[name]! > 0));
   const empty = emptyCells(
     Object.fromEntries(Object.entries(totals.matrix).filter(([kind]) => !spared.includes(kind))),
@@ -92,15 +114,18 @@ function coverage(totals: Totals, { hoursMin, faultsMin, spared = [], points = c
       `at least ${totals.leastFaultsPerMinute.toFixed(2)} faults a minute in the first phase of every run`,
       totals.leastFaultsPerMinute >= faultsPerMinuteMin,
     ),
-    faultRate(totals),
+    faultRate(totals, asked),
     check(`at least 1 % of the seeds run twice`, totals.repeated * 100 >= totals.seeds),
   ];
 }
 
 /** Even a small batch must show that faults strike. */
-export function faultRate({ faults, simulatedUs }: Totals): Check {
+export function faultRate(
+  { faults, simulatedUs }: Totals,
+  { faultsPerMinute = faultsPerMinuteMin }: Standard = standard,
+): Check {
   const perMinute = faults / (simulatedUs / 6e7);
-  return check(`${perMinute.toFixed(1)} faults a simulated minute on average`, perMinute >= faultsPerMinuteMin);
+  return check(`${perMinute.toFixed(1)} faults a simulated minute on average`, perMinute >= faultsPerMinute);
 }
 
 function check(text: string, ok: boolean, problems: readonly string[] = []): Check {

@@ -120,7 +120,7 @@ describe('invariants', () => {
   it('are all listed', () => {
     const expected = [
       ...Array.from({ length: 23 }, (_, index) => `S${index + 1}`),
-      ...Array.from({ length: 8 }, (_, index) => `L${index + 1}`),
+      ...Array.from({ length: 10 }, (_, index) => `L${index + 1}`),
     ];
     expect(numbers.map((match) => match[1])).toEqual(expected);
   });

@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot as root } from '../../../support/project-root.ts';
+import { complaintSeedsFrom } from '../complaint-runs.ts';
 import { witnessSeedsFrom } from '../draw-witness.ts';
 import type { Mutant } from '../mutant-list.ts';
 import { Bundler } from './bundle.ts';
@@ -140,17 +141,21 @@ async function bySimulator(
 }
 
 /** Yields the simulator runs that may catch the mutant, each after its description. */
-function* jobsFor({ name, scenario, situation, needsWitness }: Mutant, seedsMax: number): Generator<[string, Job]> {
+function* jobsFor(
+  { name, scenario, situation, needsWitness, complaints }: Mutant,
+  seedsMax: number,
+): Generator<[string, Job]> {
   if (situation !== undefined) return yield [`the situation "${situation}"`, { awake: 0, situation }];
   if (scenario !== undefined) {
     const text = readFileSync(join(root, 'test/simulation/scenarios', `${scenario}.txt`), 'utf8');
     return yield [`the scenario ${scenario}`, { awake: 0, scenario: text }];
   }
+  const job = { awake: 0, ...(complaints && { complaints }) };
   const first = firstSeeds[name];
-  if (first !== undefined) yield [`seed ${first}`, { awake: 0, seed: first }];
-  const from = needsWitness ? witnessSeedsFrom : 0;
+  if (first !== undefined) yield [`seed ${first}`, { ...job, seed: first }];
+  const from = complaints ? complaintSeedsFrom : needsWitness ? witnessSeedsFrom : 0;
   for (let seed = from + 1; seed <= from + seedsMax; seed++)
-    if (seed !== first) yield [`seed ${seed}`, { awake: 0, seed }];
+    if (seed !== first) yield [`seed ${seed}`, { ...job, seed }];
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import type { CheckerException } from '../../../../src/simulator/checkers/exceptions.ts';
 import { World } from '../../../../src/simulator/world/world.ts';
+import { complaintsPlan, runComplaints } from '../complaint-runs.ts';
 import { runSeed } from '../run-seed.ts';
 import { parseScenario, runScenario } from '../scenario.ts';
 import { switchboard } from './instrument.ts';
@@ -16,6 +17,8 @@ export interface Job {
   /** The mutants of a survey (`instrument.ts`). */
   readonly surveyed?: readonly number[];
   readonly seed?: number;
+  /** The mode, if the seed is one with complaints. */
+  readonly complaints?: 'haresources' | 'crm';
   /** The whole text of a scenario file. */
   readonly scenario?: string;
   readonly situation?: SituationName;
@@ -56,8 +59,13 @@ function perform(job: Job): JobResult {
   return { ...found, reached: job.awake === 0 ? reached : [], agreeing: [...(switches.agreeing ?? [])] };
 }
 
-function attempt({ seed, scenario, situation }: Job): { readonly objection?: string; readonly text?: string } {
+function attempt({ seed, complaints, scenario, situation }: Job): {
+  readonly objection?: string;
+  readonly text?: string;
+} {
   try {
+    if (complaints !== undefined)
+      return objectionOf(runComplaints(complaintsPlan(seed!, complaints === 'crm')).violation);
     if (seed !== undefined) return objectionOf(runSeed(seed).violation);
     if (situation !== undefined) return objectionOf(runSituation(situations[situation]).violation);
     const parsed = parseScenario(scenario!);

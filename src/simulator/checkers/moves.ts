@@ -1,0 +1,200 @@
+/**
+ * Checks L9 (bounded moves). It keeps its own count of each service's recovery moves, from what really starts and stops.
+ * The reason for a move can be open, as when a sick host loses power. So `surely` counts only the clear cases and
+ * limits the moves, while `possibly` counts all of them and limits the waits (`rescue.ts`).
+ */
+import { usPerSecond } from '../../core/base/types.ts';
+import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
+import type { Daemon } from '../world/daemon.ts';
+import type { Machine } from '../world/machine.ts';
+import type { Instance } from '../world/truth.ts';
+import type { World } from '../world/world.ts';
+import type { Checker } from './checker.ts';
+import { areBothMembers } from './contact.ts';
+
+const minuteUs = 60 * usPerSecond;
+const never = Number.NEGATIVE_INFINITY;
+/** The time between a decision and the first action that follows from it. */
+const lagUs = 15 * usPerSecond;
+const firstHourMax = 5;
+
+interface Count {
+  readonly moves: number;
+  readonly lastUs: number;
+}
+
+const none: Count = { moves: 0, lastUs: never };
+const pauseUs = ({ moves }: Count): number => (moves < 2 ? 0 : Math.min(10 * 2 ** (moves - 2), 24 * 60) * minuteUs);
+export const pauseEndUs = (count: Count): number => (count.moves < 2 ? never : count.lastUs + pauseUs(count));
+const expiryUs = (count: Count): number => count.lastUs + Math.max(20 * minuteUs, 2 * pauseUs(count));
+const counted = (count: Count, judgedUs: number, lastUs: number): Count => ({
+  moves: judgedUs < expiryUs(count) ? count.moves + 1 : 1,
+  lastUs,
+});
+
+/** What is known about a service from the first order to stop it, or to fence its host. */
+interface Departure {
+  readonly sinceUs: number;
+  isRecovery: boolean;
+  isPermitted: boolean;
+  /** Whether a lost peer or an administrator may be the reason. */
+  isForced: boolean;
+  fencedUs?: number;
+}
+
+class Service {
+  holder: number | undefined;
+  /** How often it has started on the other host, or after the fencing of its own. */
+  arrivals = 0;
+  departure: Departure | undefined;
+  surely: Count = none;
+  possibly: Count = none;
+  /** The daemons that must know the count. */
+  knownTo: readonly (Daemon | undefined)[] = [];
+  /** The last times with and without a complaint. */
+  complainedUs: number = never;
+  quietUs = 0;
+  hasFled = false;
+  /** For each machine, the node that `crm resource move` has chosen in its CIB. */
+  readonly movedTo: (string | undefined)[] = [];
+  /** The moves and fencings since `troubles` began, apart from forced ones. */
+  firstHour = { troubles: '', moves: 0 };
+}
+
+export class Moves implements Checker {
+  readonly services: Service[] = [];
+  /** The last time at which the nodes had no contact, or lost messages. */
+  apartUs: number = never;
+  #orderedUs = never;
+
+  probed(world: World): void {
+    const { nowUs, machines, network } = world;
+    const areMembers = areBothMembers(world);
+    if (!areMembers || network.paths.some((paths) => paths.some(({ cut, loss }) => cut || loss > 0)))
+      this.apartUs = nowUs;
+    if (machines.some(isInStandby)) this.#orderedUs = nowUs;
+    for (const [at, service] of this.services.entries()) {
+      const { departure, holder } = service;
+      if (holder !== undefined && hasComplaint(world, holder, at)) service.complainedUs = nowUs;
+      else service.quietUs = nowUs;
+      if (departure !== undefined && departure.fencedUs === undefined) departure.isForced ||= !areMembers;
+      if (service.knownTo.every((daemon) => daemon?.ended !== false)) forget(service);
+      if (nowUs > Math.max(this.apartUs, service.surely.lastUs) + lagUs)
+        service.knownTo = machines.map(({ daemon }) => daemon);
+    }
+  }
+
+  stepped(world: World, { machine }: Daemon, { event }: Partial<EngineEvent> = {}): void {
+    if (event?.type !== 'command' && event?.type !== 'reconfigure') return;
+    const command = event.type === 'command' ? event.command : undefined;
+    if (command?.verb === 'standby' || command?.verb === 'takeover') this.#orderedUs = world.nowUs;
+    for (const [at, service] of this.services.entries()) {
+      const keys = world.setup.services![at]!;
+      const { movedTo } = machine.files.cibFacts?.[keys[0]!] ?? {};
+      const isMoved = movedTo !== undefined && movedTo !== service.movedTo[machine.index];
+      service.movedTo[machine.index] = movedTo;
+      if (isMoved) this.#orderedUs = world.nowUs;
+      else if (command?.verb !== 'cleanup' || !keys.includes(command.group ?? keys[0]!)) continue;
+      forget(service);
+      if (service.departure !== undefined) service.departure.isForced = true;
+      if (world.nowUs > this.apartUs + lagUs) service.possibly = none;
+    }
+  }
+
+  effect(world: World, { machine }: Daemon, { type }: EngineEffect): void {
+    if (type !== 'fence' && type !== 'resetByWatchdog') return;
+    const target = type === 'fence' ? machine.other : machine;
+    for (const [at, { holder }] of this.services.entries())
+      if (holder === target.index && areBothMembers(world)) this.#depart(world, at, true).fencedUs ??= world.nowUs;
+  }
+
+  stopOrdered(world: World, { index }: Machine, group: string): void {
+    const at = serviceOf(world, group);
+    if (this.services[at]?.holder === index) this.#depart(world, at, false);
+  }
+
+  started(world: World, node: number, { group }: Instance): void {
+    while (this.services.length < (world.setup.services?.length ?? 0)) this.services.push(new Service());
+    const service = this.services[serviceOf(world, group)];
+    if (service === undefined) return;
+    const { holder = node, departure } = service;
+    Object.assign(service, { holder: node, departure: undefined });
+    if (holder === node && departure?.fencedUs === undefined) return;
+    const { nowUs } = world;
+    const { surely, possibly, hasFled } = service;
+    service.arrivals++;
+    const sinceUs = departure?.sinceUs ?? nowUs;
+    if (departure !== undefined && service.complainedUs > sinceUs - lagUs)
+      service.possibly = counted(possibly, sinceUs - lagUs, nowUs);
+    service.complainedUs = never;
+    service.hasFled = departure?.isRecovery === true && !departure.isForced;
+    if (departure === undefined || departure.isForced) {
+      service.firstHour.moves = 0;
+      return;
+    }
+    const what = `${group} goes to ${world.machines[node]!.name}`;
+    if (!departure.isPermitted && (departure.isRecovery || hasFled)) {
+      const afterS = Math.round((sinceUs - surely.lastUs) / usPerSecond);
+      world.violate(
+        'L9',
+        `${what} in a ${departure.isRecovery ? 'recovery' : 'failback'}, ${afterS} s after recovery move ${surely.moves}`,
+      );
+    }
+    countInFirstHour(world, service, serviceOf(world, group), what);
+    if (!departure.isRecovery) return hasFled ? world.count('failback after a recovery move') : undefined;
+    service.surely = counted(surely, nowUs + lagUs, sinceUs - lagUs);
+    service.knownTo = [world.machines[departure.fencedUs === undefined ? node : 1 - holder]!.daemon];
+    world.count(service.surely.moves > 2 ? 'recovery move after a pause' : 'recovery move');
+    if (possibly.moves > 0 && service.possibly.moves === 1) world.count('recovery move after an expired count');
+    if (departure.fencedUs !== undefined) world.count('sick host fenced');
+  }
+
+  #depart(world: World, at: number, isFencing: boolean): Departure {
+    const { nowUs, setup } = world;
+    const service = this.services[at]!;
+    const holder = service.holder!;
+    service.departure ??= { sinceUs: nowUs, isRecovery: false, isPermitted: false, isForced: false };
+    const { departure } = service;
+    if (departure.fencedUs !== undefined) return departure;
+    // A sick host gives up all its services if one of them may move.
+    const isWhole = isFencing || isSick(world, holder);
+    const leaving = isWhole ? this.services.filter((each) => each.holder === holder) : [service];
+    departure.isPermitted ||= leaving.some(({ surely }) => nowUs >= pauseEndUs(surely));
+    // A group that has had to stay beside a complaint may leave by a failback, which does not count.
+    const mayFailBack =
+      (setup.autoFailback || setup.crm) && service.surely.moves < 2 && nowUs > service.quietUs + 2 * usPerSecond;
+    departure.isRecovery ||= hasComplaint(world, holder, at) && (isFencing || !mayFailBack);
+    departure.isForced ||= !areBothMembers(world) || nowUs < this.#orderedUs + lagUs + setup.keepaliveMs * 1000;
+    return departure;
+  }
+}
+
+/** Applies the limit for a trouble that follows the service, while there is no other. */
+function countInFirstHour(world: World, service: Service, at: number, what: string): void {
+  const [only, ...others] = world.complaints!.active;
+  const troubles = [only, ...others].map((each) => each?.sinceUs).join();
+  if (service.firstHour.troubles !== troubles) service.firstHour = { troubles, moves: 0 };
+  if (only?.trouble.followsAfterMs === undefined || only.trouble.service !== at || others.length > 0) return;
+  if (only.trouble.nodes.length < 2 || world.nowUs > only.sinceUs + 60 * minuteUs) return;
+  if (++service.firstHour.moves > firstHourMax)
+    world.violate('L9', `${what}, for the sixth time in the fault's first hour`);
+}
+
+function forget(service: Service): void {
+  service.surely = none;
+  service.firstHour.moves = 0;
+  if (service.departure !== undefined) service.departure.isPermitted = true;
+}
+
+export const isInStandby = ({ daemon }: Machine): boolean => daemon?.engine.node.attributes.own.get('standby') === 'on';
+
+const serviceOf = ({ setup }: World, group: string): number =>
+  setup.services?.findIndex((keys) => keys.includes(group)) ?? -1;
+
+export const isSick = ({ complaints }: World, node: number): boolean =>
+  complaints!.hosts[node]!.course.sickness?.stage === 'sick';
+
+function hasComplaint(world: World, node: number, service: number): boolean {
+  const { restart, check } = world.complaints!.hosts[node]!.services[service]!;
+  return isSick(world, node) || restart !== undefined || check === 'failing';
+}
