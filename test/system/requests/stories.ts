@@ -61,16 +61,16 @@ export function stories(site: Site): Record<'crm' | 'haresources', Step[]> {
         },
       ],
       [
-        'an error on both hosts moves the service once, and the status recovers by itself',
+        'an error on both hosts moves the service twice, and the status recovers by itself',
         async () => {
           await pairbeat(node1, 'cleanup');
           await site.both((host) => host.write(broken, ''));
           await until('node2 has the address', () => node2.hasAddress(address));
-          // This outlasts the restart on node2, and the decision that follows it.
-          await delay(45_000);
+          for (const host of site.hosts)
+            await until(`${host.name} shows the wait`, async () => /moves in \d+ min/.test(await statusOn(host)));
           assert.match(await statusOn(node1), /DOWN.*the HTTP status is 500/);
           await site.both((host) => host.remove(broken));
-          assert.equal(await server(), 'node2');
+          assert.equal(await server(), 'node1');
           await canFailOver(node1);
           return undefined;
         },

@@ -13,7 +13,7 @@ import { keepEvidence } from '../power-cuts/pair.ts';
 import { startWeekWitness } from '../week/witness.ts';
 import { initWithDatabase, installHosts, packages, page, reasonsOn, untilHealthy, webAddress } from './pair.ts';
 
-/** The aim is 45 s. The limit leaves room for a busy machine, and is below every timeout of an operation. */
+/** The aim is 30 s, or 40 s with a witness. The limit leaves room for a busy machine, and is below every timeout of an operation. */
 const limitSeconds: number = 90;
 
 const stories: Readonly<Record<string, (host: Host, site: Site) => unknown>> = {
@@ -48,6 +48,8 @@ const pairs: Readonly<Record<string, (site: Site) => Promise<unknown>>> = {
 
 async function play(site: Site, story: string, database: Database | undefined): Promise<string> {
   await untilHealthy(site);
+  // The stories share one pair, whose third move would wait for ten minutes.
+  await site.hosts[0].must(['pairbeat', 'cleanup']);
   const sick = (await database?.redundant())?.primary ?? site.hosts.find((host) => host.hasAddress(webAddress))!;
   const healthy = site.peerOf(sick);
   if (!sick.hasAddress(webAddress)) await sick.must(['pairbeat', 'move', 'service', sick.name]);

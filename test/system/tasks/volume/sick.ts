@@ -66,6 +66,8 @@ const secondaryHangsThenReturnsAlone: Fault = async (pair, { primary, secondary 
 const primaryGivesWay =
   (harm: (primary: KernelHost) => Promise<unknown>): Fault =>
   async (pair, { primary, secondary }) => {
+    // The stories share one pair, whose third move would wait for ten minutes.
+    await secondary.must(['pairbeat', 'cleanup']);
     // After a reset by its watchdog, a test host is back before its lease has ended, and has a working disk again.
     primary.once('down', () => void primary.powerOff());
     await harm(primary);
@@ -119,7 +121,6 @@ const isSlow =
     });
 
 export const sickFaults: Readonly<Record<string, Fault>> = {
-  // A host that has just been sick takes nothing over for 45 s, so this order keeps that wait out of the pause.
   'hung-primary': primaryGivesWay(hang),
   'hung-secondary': secondaryHangs,
   'ext4-error': fileSystemFails,
