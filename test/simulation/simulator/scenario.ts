@@ -5,6 +5,7 @@
 
 import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { groupKey, linkId, type NodeName, nodeName } from '../../../src/core/base/types.ts';
+import { checkAttribute, checkListAttribute, checkListText } from '../../../src/core/checks/report.ts';
 import type { OperationOutcome } from '../../../src/core/node/agents.ts';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
 import { failStart } from '../../../src/simulator/faults/failed-starts.ts';
@@ -131,6 +132,12 @@ const actions: Readonly<Record<string, Action>> = {
   says: (machine, [resource = '', outcome]) => {
     if (outcome === undefined) machine.agents.forcedStatus.delete(resource);
     else machine.agents.forcedStatus.set(resource, outcome as OperationOutcome);
+  },
+  /** `checks vip failing`: the node publishes that state for its only check, which guards that group. */
+  checks: ({ daemon }, [group, state]) => {
+    const value = JSON.stringify({ state, weight: 0, groups: [group] });
+    daemon?.command({ verb: 'attribute', name: checkAttribute('c'), value });
+    daemon?.command({ verb: 'attribute', name: checkListAttribute, value: checkListText(['c']) });
   },
   /** `adds vip 1 store`: adds that service at that position in the node's haresources, and reloads. */
   adds: (machine, [group = '', at = '1', name = 'added']) => {

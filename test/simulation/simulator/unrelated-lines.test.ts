@@ -22,6 +22,7 @@ describe.each([
   ['node1 stop', undefined],
   ['node1 unplugged', 'node1 plugged'],
   ['node1 loses-outside', 'node1 has-outside'],
+  ['node1 checks vip failing', 'node1 checks vip passing'],
 ])('after "%s"', (accident, repair) => {
   it.each(slowActions)('the address moves during a slow %s on %s that follows "%s"', (action, node, cause) => {
     const world = new World({ seed: 1, setup, checkers: allCheckers(), ordered: true });
@@ -33,6 +34,7 @@ describe.each([
     };
     holdersAfter('node1 on', 0);
     holdersAfter('node2 on', 3);
+    holdersAfter('node2 checks vip passing', 0);
     holdersAfter('node1 plugged', 3);
     const { agents } = world.machines.find(({ name }) => name === node)!;
     const behave = agents.behave.bind(agents);

@@ -16,7 +16,7 @@ import { isPeerAwaitingUnfencing } from '../storage-access.ts';
 import { isReady, mayStayThere } from './carrier.ts';
 import { checkMovesOf, checkVerdicts } from './check-verdicts.ts';
 import { mayFailBack } from './failback.ts';
-import { askStandby } from './handover.ts';
+import { askStandby, rescue } from './handover.ts';
 
 /** The least time between two requests for one group, in case the handover fails. */
 const askAgainUs = 10 * usPerSecond;
@@ -70,9 +70,13 @@ function canMove(state: NodeState, group: GroupState): boolean {
 
 /** Returns whether the handover has begun. If it has not, a later round tries again. */
 function give(state: NodeState, reason: 'check' | 'failback', keys: readonly string[]): boolean {
-  if (isHandingOver(state)) return false;
-  askStandby(state, 'all', reason, undefined, keys);
-  if (!isHandingOver(state)) return false;
+  if (reason === 'check') {
+    if (!rescue(state, reason, keys)) return false;
+  } else {
+    if (isHandingOver(state)) return false;
+    askStandby(state, 'all', reason, undefined, keys);
+    if (!isHandingOver(state)) return false;
+  }
   for (const key of keys) checkMovesOf(state).askAgainUs.set(key, state.nowUs + askAgainUs);
   return true;
 }
