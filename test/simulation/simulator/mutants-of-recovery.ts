@@ -49,7 +49,19 @@ const tooOften: readonly Mutant[] = [
     replace: '0',
     test: 'test/unit/core/node/recovery/cases.test.ts',
   },
-  { name: 'a fencing does not count', file: cases, find: "source !== 'host' || side !== 'peer'", replace: 'true' },
+  { name: 'a fencing does not count', file: cases, find: '!order.mayFence', replace: 'true' },
+  {
+    name: 'a reset does not count if the sickness ends before it',
+    file: cases,
+    find: 'state.nowUs < (one.fencingUntilUs ?? 0)',
+    replace: 'false',
+  },
+  {
+    name: "an order stands although the peer's count forbids it",
+    file: cases,
+    find: "source === 'host' || isInTransit(state, one)",
+    replace: 'true',
+  },
 ];
 
 const tooLate: readonly Mutant[] = [

@@ -54,6 +54,8 @@ const confirmUs = 5 * usPerSecond;
 const sharedUs = 12 * usPerSecond;
 /** A host's symptom explains the complaint of its service for a while, in which the host may turn out to be sick. */
 const excuseUs = { longest: 30 * usPerSecond, afterwards: 10 * usPerSecond } as const;
+/** A watchdog resets its host within two deadtimes of the request, even if the sickness has ended meanwhile. */
+const deadtimesUntilSilence = 4;
 const causeMax = 200;
 
 /** Called in every settle round. */
@@ -85,7 +87,7 @@ export function settleRecovery(state: NodeState, manager: Manager): void {
     if (!open.has(one)) one.reason = undefined;
     if (!open.has(one) && !isRestarting) one.restartedUs = undefined;
     if (!isOrderKept(state, one, open.has(one))) one.order = undefined;
-    if (one.order !== undefined) dueUs.push(one.order.atUs + stopUs);
+    if (one.order !== undefined) dueUs.push(one.order.atUs + stopUs, one.fencingUntilUs ?? 0);
     else if (!open.has(one) && !isRestarting) recovery.cases.delete(name);
     if (isRestarting) dueUs.push(one.restartedUs! + restartUs);
   }
@@ -124,7 +126,8 @@ function noteSymptoms(state: NodeState, recovery: RecoveryState): void {
 function decide(state: NodeState, recovery: RecoveryState, one: Case, complaint: Complaint): Verdict {
   const { nowUs } = state;
   const { gained, source } = complaint;
-  if (one.reason === undefined) one.sinceUs = nowUs;
+  // A complaint that returns after a restart has had its wait already.
+  if (one.reason === undefined && one.restartedUs === undefined) one.sinceUs = nowUs;
   if (complaint.isShared) one.wasShared = true;
   const symptomUs = recovery.symptomUs[source === 'host' ? otherSide(one.side) : one.side] ?? -never;
   const excusedUntilUs = {
@@ -133,17 +136,27 @@ function decide(state: NodeState, recovery: RecoveryState, one: Case, complaint:
     check: 0,
   }[source];
   const isStalled = isStall(sicknessOf(hiddenOn(state, one.side)));
+  const earliestUs = gained?.length ? Math.min(...gained.map(({ ledgerKey }) => nextMoveUs(state, ledgerKey))) : 0;
+  // The peer's count of the last move may arrive after the order.
+  const orderedUs = source === 'host' || isInTransit(state, one) ? one.order?.atUs : undefined;
   return arbitrate({
-    ...{ complaint, nowUs, sinceUs: one.sinceUs, restartedUs: one.restartedUs, orderedUs: one.order?.atUs },
+    ...{ complaint, nowUs, sinceUs: one.sinceUs, restartedUs: one.restartedUs, orderedUs },
     // A restart in a stall of both hosts would stall too, and could end in a fencing.
     stalledUntilUs:
       source === 'service' && isStalled ? Math.max(excusedUntilUs, recovery.sharedUntilUs) : excusedUntilUs,
-    canRestart: complaint.canRestart && !isLeftOnSickHost(recovery, one.side),
+    // A stop on a host with a symptom may fail, and end in the fencing that the ledger forbids.
+    canRestart:
+      complaint.canRestart &&
+      !isLeftOnSickHost(recovery, one.side) &&
+      !(recovery.hasSymptom[one.side] && isPaused(state, complaint)),
     canPeerServe: gained !== undefined,
     canFence: canFenceLivePeer(state),
-    nextMoveUs: gained?.length ? Math.min(...gained.map(({ ledgerKey }) => nextMoveUs(state, ledgerKey))) : 0,
+    nextMoveUs: earliestUs,
   });
 }
+
+const isPaused = (state: NodeState, { services }: Complaint): boolean =>
+  services.some(({ ledgerKey }) => state.nowUs < nextMoveUs(state, ledgerKey));
 
 function carryOut(
   state: NodeState,
@@ -172,11 +185,17 @@ function carryOut(
   const ranOf = ({ keys }: Service): string[] => keys.filter((key) => ownershipOn(state, one.side, key) === 'running');
   // A resource that can follow only later gets the whole time for its stop.
   if (source === 'host' && action === 'wait' && one.order && !isInTransit(state, one)) one.order.atUs = nowUs;
+  if (action === 'fence') one.fencingUntilUs = nowUs + deadtimesUntilSilence * state.options.deadtimeMs * usPerMs;
   if (one.order !== undefined || (action !== 'move' && action !== 'fence')) return;
   const pending = services.map(
     (each) => [each.keys[0]!, { count: countOf(state, each.ledgerKey), ran: ranOf(each) }] as const,
   );
-  one.order = { atUs: nowUs, peerGeneration: state.peer.generation, pending: new Map(pending) };
+  one.order = {
+    atUs: nowUs,
+    mayFence: source === 'host',
+    peerGeneration: state.peer.generation,
+    pending: new Map(pending),
+  };
   recovery.orders += 1;
 }
 
@@ -201,19 +220,29 @@ function isOrderKept(state: NodeState, one: Case, isOpen: boolean): boolean {
   if (order === undefined || isPeerGone(state, order)) return false;
   if (source === 'host' && (isOpen || state.fencing.fencesSickPeer)) return true;
   if (order.pending.size === 0) return false;
+  if (state.nowUs < (one.fencingUntilUs ?? 0)) return true;
+  // A failed stop that nothing fences would keep the order for ever, and a later complaint would pass the ledger with it.
+  const isStuck = (key: string): boolean => ownershipOn(state, one.side, key) === 'stopFailed';
+  if (source === 'host' && [...order.pending.values()].every(({ ran }) => ran.some(isStuck))) return false;
   return reason === 'better-host' || isInTransit(state, one) || state.nowUs < order.atUs + stopUs;
 }
 
 /** Both nodes count a move, and whichever does so first gives the other its entry. */
-function countArrivals(state: NodeState, { side, source, cause, order }: Case): void {
+function countArrivals(state: NodeState, one: Case): void {
   const { nowUs, peer, options } = state;
-  for (const [key, { count }] of order?.pending ?? []) {
+  const { side, source, cause, order } = one;
+  if (order === undefined) return;
+  const isLost = isPeerGone(state, order);
+  order.mayFence ||= !isLost && isInTransit(state, one);
+  for (const [key, pending] of order.pending) {
     const service = serviceOf(state, key);
     if (service === undefined) continue;
-    const isLost = isPeerGone(state, order);
+    // A cleanup during the move ends the earlier count.
+    const count = Math.min(pending.count, countOf(state, service.ledgerKey));
+    order.pending.set(key, { ...pending, count });
     const hasArrived = !holdsAny(state, side, service.keys) && holdsAny(state, otherSide(side), service.keys);
-    if (isLost ? source !== 'host' || side !== 'peer' : !hasArrived) continue;
-    order?.pending.delete(key);
+    if (isLost ? side !== 'peer' || !order.mayFence : !hasArrived) continue;
+    order.pending.delete(key);
     if (countOf(state, service.ledgerKey) > count) continue;
     const generation = side === 'self' ? state.generation : peer.generation;
     const left = { node: options[side], generation, cause: cause.slice(0, causeMax) };

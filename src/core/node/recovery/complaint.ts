@@ -18,6 +18,7 @@ import {
 } from '../../health/report.ts';
 import { parseReplicationReport, replicationAttribute } from '../../replication/report.ts';
 import { heldAttribute } from '../../volume/report.ts';
+import { canFenceLivePeer } from '../fencing/sick-peer.ts';
 import { findGroup } from '../groups/find-group.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isAddress } from '../groups/is-address.ts';
@@ -132,7 +133,9 @@ function hostComplaint(state: NodeState, side: Side): Complaint | undefined {
   const { rescues } = fitnessOf(hiddenOn(state, other));
   const isRescued = ({ key }: GroupState): boolean => rescues.includes(instanceOf(key));
   const stuck = state.groups.filter((group) => mustLeave(state, side, group, symptom));
-  const rescued = stuck.filter(isRescued);
+  const canLeave = ({ key }: GroupState): boolean =>
+    canFenceLivePeer(state) || ownershipOn(state, side, key) !== 'stopFailed';
+  const rescued = stuck.filter((group) => isRescued(group) && canLeave(group));
   // A sick host that holds nothing can still prevent a start, for example if it cannot store a configuration.
   const isBlocking = rescued.length === 0 && symptom.kind !== 'systemd' && awaitingStart(state, side).some(isRescued);
   if (stuck.length === 0 && !isBlocking) return undefined;
@@ -144,7 +147,8 @@ function hostComplaint(state: NodeState, side: Side): Complaint | undefined {
   return {
     ...{ source: 'host', stop: isBlocking ? 'likely' : stopWith(symptom, stuck), restart: 'never', canRestart: false },
     cause: `on ${state.options[side]}, ${symptom.cause}`,
-    services: movedWith([...rescued, ...stuck]).slice(0, countedMax),
+    // A fencing also takes the services that could have stayed.
+    services: movedWith([...rescued, ...stuck, ...state.groups]).slice(0, countedMax),
     gained: rescued.length > 0 || isBlocking ? movedWith(rescued) : undefined,
   };
 }

@@ -40,12 +40,16 @@ export interface Case {
   reason?: string | undefined;
   sinceUs: Microseconds;
   restartedUs?: Microseconds | undefined;
+  /** Until then, the loss of the host counts as the result of a verdict to fence it. */
+  fencingUntilUs?: Microseconds;
   /** The check has failed on both nodes at once, so it may have one cause, which ends sooner on one node. */
   wasShared?: true;
   /** `pending` has each service that has not arrived, with the count in the ledger and the groups that ran. */
   order?:
     | {
         atUs: Microseconds;
+        /** The host is sick, or a stop has begun and may fail. The loss of the host then counts as the move. */
+        mayFence: boolean;
         readonly peerGeneration: number;
         readonly pending: Map<string, { readonly count: number; readonly ran: string[] }>;
       }

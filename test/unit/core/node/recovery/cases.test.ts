@@ -82,6 +82,15 @@ it('moves a service twice at once, and blames no node when it fails again', () =
   expect(holder(pair.run(5000))).toBe('node2');
 });
 
+it('counts a move that is under way at a cleanup as the first', () => {
+  const pair = complain(settled());
+  check(check(pair, 'node1', 'passing').run(100), 'node2', 'failing')
+    .command('node2', { verb: 'cleanup' })
+    .run(1000);
+  expect(pair.operations).toContain('node1 start vip#0');
+  expect(countOf(nodeOf(pair, 'node1'), 'vip')).toBe(1);
+});
+
 it('fails back only an hour after the second move', () => {
   const pair = TwoNodes.settled({ autoFailback: true, keepaliveMs: 10_000, deadtimeMs: 30_000, initdeadMs: 60_000 });
   check(pair, 'node2', 'passing');
@@ -108,6 +117,21 @@ it("lets a host's symptom delay the recovery of its service for 30 s only", () =
   const pair = complain(sickness(settled(), 'node1', 'sick')).run(28_000);
   expect(holder(pair)).toBe('node1');
   expect(holder(pair.run(2000))).toBe('node2');
+});
+
+it("does not wait for a host's symptom again after a restart that has not helped", () => {
+  const pair = complain(sickness(settled(), 'node1', 'sick'), 'now').run(30_000);
+  expect(pair.operations).toContain('node1 start vip#0');
+  const [{ written }] = nodeOf(pair, 'node1').groups[0]!.configuration.resources;
+  set(pair, 'node1', complaintAttribute(written), undefined).run(8000);
+  expect(holder(complain(pair, 'later'))).toBe('node2');
+});
+
+it('restarts no service on a host with a symptom while the service may not move', () => {
+  const pair = sickness(complain(complain(settled())), 'node1', 'suspect', 'hungDisk');
+  const before = pair.operations.length;
+  expect(complain(pair, 'now').run(60_000).operations.slice(before)).toEqual([]);
+  expect(sickness(pair, 'node1').run(1000).operations.slice(before)).toContain('node1 start vip#0');
 });
 
 it('moves a service to a host that has only just recovered, but not to a sick one', () => {
