@@ -97,7 +97,9 @@ export function stories(site: Site): Record<'crm' | 'haresources', Step[]> {
           await delay(3000);
           node1.write(broken, '');
           const result = await recovers(node2, 'the HTTP status is 503');
-          await until('the status names node1', async () => /DEGRADED.*503.*moved away/.test(await statusOn(node2)));
+          await until('the status names node1', async () =>
+            /DEGRADED.*moved away from node1.*503/.test(await statusOn(node2)),
+          );
           node1.remove(broken);
           await pairbeat(node2, 'cleanup');
           await canFailOver(node2);
