@@ -4,6 +4,7 @@
  * limits the moves, while `possibly` counts all of them and limits the waits (`rescue.ts`).
  */
 import { usPerSecond } from '../../core/base/types.ts';
+import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Machine } from '../world/machine.ts';
@@ -13,7 +14,7 @@ import type { Checker } from './checker.ts';
 import { areBothMembers } from './contact.ts';
 
 const minuteUs = 60 * usPerSecond;
-const never = Number.NEGATIVE_INFINITY;
+export const never: number = Number.NEGATIVE_INFINITY;
 /** The time between a decision and the first action that follows from it. */
 const lagUs = 15 * usPerSecond;
 const firstHourMax = 5;
@@ -39,7 +40,13 @@ interface Departure {
   isPermitted: boolean;
   /** Whether a lost peer or an administrator may be the reason. */
   isForced: boolean;
+  /** Whether it leaves during its own pause, because another service may. */
+  isForOther?: boolean;
   fencedUs?: number;
+  /** The holder's daemon. The peer cannot tell its restart from a reset, and counts a move. */
+  giver: Daemon | undefined;
+  /** The daemon of the other host. The move may go uncounted if it ends. */
+  readonly taker: Daemon | undefined;
 }
 
 class Service {
@@ -49,6 +56,8 @@ class Service {
   departure: Departure | undefined;
   surely: Count = none;
   possibly: Count = none;
+  /** When an administrator last ended a pause. */
+  releasedUs: number = never;
   /** The daemons that must know the count. */
   knownTo: readonly (Daemon | undefined)[] = [];
   /** The last times with and without a complaint. */
@@ -65,13 +74,16 @@ export class Moves implements Checker {
   readonly services: Service[] = [];
   /** The last time at which the nodes had no contact, or lost messages. */
   apartUs: number = never;
+  readonly bootedUs: number[] = [0, 0];
   #orderedUs = never;
+  readonly #sickUs = [never, never];
 
   probed(world: World): void {
     const { nowUs, machines, network } = world;
     const areMembers = areBothMembers(world);
     if (!areMembers || network.paths.some((paths) => paths.some(({ cut, loss }) => cut || loss > 0)))
       this.apartUs = nowUs;
+    for (const { index } of machines) if (isSick(world, index)) this.#sickUs[index] = nowUs;
     if (machines.some(isInStandby)) this.#orderedUs = nowUs;
     for (const [at, service] of this.services.entries()) {
       const { departure, holder } = service;
@@ -84,7 +96,8 @@ export class Moves implements Checker {
     }
   }
 
-  stepped(world: World, { machine }: Daemon, { event }: Partial<EngineEvent> = {}): void {
+  stepped(world: World, { machine, bootedUs }: Daemon, { event }: Partial<EngineEvent> = {}): void {
+    this.bootedUs[machine.index] = bootedUs;
     if (event?.type !== 'command' && event?.type !== 'reconfigure') return;
     const command = event.type === 'command' ? event.command : undefined;
     if (command?.verb === 'standby' || command?.verb === 'takeover') this.#orderedUs = world.nowUs;
@@ -94,10 +107,12 @@ export class Moves implements Checker {
       const isMoved = movedTo !== undefined && movedTo !== service.movedTo[machine.index];
       service.movedTo[machine.index] = movedTo;
       if (isMoved) this.#orderedUs = world.nowUs;
-      else if (command?.verb !== 'cleanup' || !keys.includes(command.group ?? keys[0]!)) continue;
+      else if (command?.verb !== 'cleanup' || !isNamed(keys, command.group)) continue;
       forget(service);
       if (service.departure !== undefined) service.departure.isForced = true;
-      if (world.nowUs > this.apartUs + lagUs) service.possibly = none;
+      if (world.nowUs <= this.apartUs + lagUs) continue;
+      service.releasedUs = Math.max(service.releasedUs, Math.min(world.nowUs, pauseEndUs(service.possibly)));
+      service.possibly = none;
     }
   }
 
@@ -118,11 +133,17 @@ export class Moves implements Checker {
     const service = this.services[serviceOf(world, group)];
     if (service === undefined) return;
     const { holder = node, departure } = service;
+    const isRestart = holder === node && departure?.giver?.ended !== true;
+    // A watchdog may still reset the host.
+    if (isRestart && departure?.fencedUs !== undefined) return;
     Object.assign(service, { holder: node, departure: undefined });
-    if (holder === node && departure?.fencedUs === undefined) return;
+    if (isRestart) return;
     const { nowUs } = world;
     const { surely, possibly, hasFled } = service;
     service.arrivals++;
+    if (departure !== undefined)
+      departure.isForced ||=
+        departure.fencedUs === undefined ? holder === node || !areBothMembers(world) : departure.taker?.ended !== false;
     const sinceUs = departure?.sinceUs ?? nowUs;
     if (departure !== undefined && service.complainedUs > sinceUs - lagUs)
       service.possibly = counted(possibly, sinceUs - lagUs, nowUs);
@@ -140,7 +161,7 @@ export class Moves implements Checker {
         `${what} in a ${departure.isRecovery ? 'recovery' : 'failback'}, ${afterS} s after recovery move ${surely.moves}`,
       );
     }
-    countInFirstHour(world, service, serviceOf(world, group), what);
+    if (!departure.isForOther) countInFirstHour(world, service, serviceOf(world, group), what);
     if (!departure.isRecovery) return hasFled ? world.count('failback after a recovery move') : undefined;
     service.surely = counted(surely, nowUs + lagUs, sinceUs - lagUs);
     service.knownTo = [world.machines[departure.fencedUs === undefined ? node : 1 - holder]!.daemon];
@@ -153,16 +174,37 @@ export class Moves implements Checker {
     const { nowUs, setup } = world;
     const service = this.services[at]!;
     const holder = service.holder!;
-    service.departure ??= { sinceUs: nowUs, isRecovery: false, isPermitted: false, isForced: false };
+    const { daemon: giver, other } = world.machines[holder]!;
+    // The scheduler may choose again before the whole service has started.
+    const isPermitted =
+      setup.crm === true && setup.services![at]!.some((key) => world.truth.ofGroup(holder, key).length === 0);
+    service.departure ??= {
+      sinceUs: nowUs,
+      giver,
+      taker: other.daemon,
+      isRecovery: false,
+      isPermitted,
+      isForced: false,
+    };
     const { departure } = service;
+    if (departure.giver !== giver) service.possibly = counted(service.possibly, departure.sinceUs - lagUs, nowUs);
+    departure.giver = giver;
+    if (hasComplaint(world, holder, at)) service.complainedUs = nowUs;
     if (departure.fencedUs !== undefined) return departure;
     // A sick host gives up all its services if one of them may move.
     const isWhole = isFencing || isSick(world, holder);
     const leaving = isWhole ? this.services.filter((each) => each.holder === holder) : [service];
     departure.isPermitted ||= leaving.some(({ surely }) => nowUs >= pauseEndUs(surely));
-    // A group that has had to stay beside a complaint may leave by a failback, which does not count.
-    const mayFailBack =
-      (setup.autoFailback || setup.crm) && service.surely.moves < 2 && nowUs > service.quietUs + 2 * usPerSecond;
+    departure.isForOther ||= leaving.length > 1 && nowUs < pauseEndUs(service.possibly);
+    // A group that has had to stay beside a complaint may leave by a failback, which does not count. So may one whose hold has just ended.
+    const { hasSymptom, services } = world.complaints!.hosts[other.index]!;
+    const { checkFailedUs } = services[at]!;
+    const holdEndsUs = [this.apartUs, this.#sickUs[other.index]! + 45 * usPerSecond, checkFailedUs + minuteUs];
+    const hasStayed =
+      nowUs > service.quietUs + 2 * usPerSecond || holdEndsUs.some((us) => Math.abs(nowUs - us) <= 2 * usPerSecond);
+    const mayFailBack = (setup.autoFailback || setup.crm) && service.surely.moves < 2 && (hasStayed || hasSymptom);
+    // In crm mode, a failed stop is fenced whatever the count.
+    departure.isForced ||= isFencing && setup.crm === true && hasFailedStop(world.machines[holder]!);
     departure.isRecovery ||= hasComplaint(world, holder, at) && (isFencing || !mayFailBack);
     departure.isForced ||= !areBothMembers(world) || nowUs < this.#orderedUs + lagUs + setup.keepaliveMs * 1000;
     return departure;
@@ -180,11 +222,18 @@ function countInFirstHour(world: World, service: Service, at: number, what: stri
     world.violate('L9', `${what}, for the sixth time in the fault's first hour`);
 }
 
+/** The name of a promotable instance stands for its role too. */
+const isNamed = (keys: readonly string[], name: string | undefined): boolean =>
+  keys.some((key) => name === undefined || key === name || key === name + promotedSuffix);
+
 function forget(service: Service): void {
   service.surely = none;
   service.firstHour.moves = 0;
   if (service.departure !== undefined) service.departure.isPermitted = true;
 }
+
+export const hasFailedStop = ({ host }: Machine): boolean =>
+  [...(host?.inventory.values() ?? [])].some(({ state }) => state === 'stop-failed');
 
 export const isInStandby = ({ daemon }: Machine): boolean => daemon?.engine.node.attributes.own.get('standby') === 'on';
 

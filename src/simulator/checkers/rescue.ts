@@ -8,7 +8,7 @@ import type { Setup } from '../world/setup.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers } from './contact.ts';
-import { isInStandby, isSick, type Moves, pauseEndUs } from './moves.ts';
+import { hasFailedStop, isInStandby, isSick, type Moves, never, pauseEndUs } from './moves.ts';
 
 type Cause = 'sick host' | 'complaint' | 'check';
 
@@ -19,12 +19,20 @@ const delaysS: Readonly<Record<Cause, number>> = { 'sick host': 5 + 10, complain
 /** An attribute whose message was lost is sent again within this time. */
 const resendS = 8;
 
+/** In haresources mode, one of two handovers that cross is asked for again later. */
+const crossingS = ({ crm, services }: Setup): number => (crm !== true && services!.length > 1 ? 10 : 0);
+
 export function createRescueChecker(moves: Moves): Checker {
   const watches: Watch[] = [];
+  const symptomUs = [never, never];
   let commonS = 0;
   return {
     probed(world) {
-      commonS = world.complaints!.hosts.every(({ hasSymptom }) => hasSymptom) ? commonS + 1 : 0;
+      const { nowUs, setup, complaints } = world;
+      for (const [at, { hasSymptom }] of complaints!.hosts.entries()) if (hasSymptom) symptomUs[at] = nowUs;
+      // The last report of a lost host stands until the deadtime has passed.
+      const seenUs = nowUs - (moves.apartUs === nowUs ? setup.deadtimeMs * usPerMs : 0);
+      commonS = symptomUs.every((us) => us >= seenUs) ? commonS + 1 : 0;
       for (const at of moves.services.keys()) {
         watches[at] ??= new Watch(world, moves, at);
         for (const machine of world.machines) watches[at].examineTaker(machine, commonS >= 12);
@@ -87,7 +95,7 @@ class Watch {
       // An outage goes on through a stop, and through a restart that does not help.
       if (stands[cause]) sinceS[cause] ??= world.nowUs / usPerSecond;
       else if (runs && departure === undefined && !(cause === 'complaint' && isBroken)) delete sinceS[cause];
-      if (sinceS[cause] !== undefined) this.#judge(cause, sinceS[cause], 1 - holder);
+      if (sinceS[cause] !== undefined) this.#judge(cause, sinceS[cause], 1 - holder, stands['sick host']);
     }
   }
 
@@ -95,14 +103,18 @@ class Watch {
     this.#excusedS[node] = Math.max(this.#excusedS[node]!, this.#world.nowUs / usPerSecond + forS);
   }
 
-  #judge(cause: Cause, sinceS: number, taker: number): void {
+  #judge(cause: Cause, sinceS: number, taker: number, isSickHost: boolean): void {
     const world = this.#world;
-    const { departure, possibly } = this.#moves.services[this.#at]!;
-    const [nowS, freeS] = [world.nowUs / usPerSecond, pauseEndUs(possibly) / usPerSecond];
+    const { departure, possibly, releasedUs } = this.#moves.services[this.#at]!;
+    const [nowS, freeS] = [world.nowUs / usPerSecond, Math.max(pauseEndUs(possibly), releasedUs) / usPerSecond];
     if (freeS > nowS && sinceS === nowS) world.count('failing service waits for the ledger');
-    const delayS = delaysS[cause] + (cause === 'complaint' && this.#outage.hadSymptom ? 30 : 0);
+    const ownS = delaysS[cause] + (cause === 'complaint' && this.#outage.hadSymptom ? 30 : 0);
+    const delayS = Math.max(ownS, isSickHost ? delaysS['sick host'] : 0) + crossingS(world.setup);
     const decidedS = Math.max(sinceS, this.#excusedS[taker]!, freeS) + delayS;
-    const fencedS = ((departure?.fencedUs ?? Number.NEGATIVE_INFINITY) + fencingUs(world.setup)) / usPerSecond;
+    // A fenced host that boots and is lost again must fall silent once more.
+    const fencedUs =
+      departure?.fencedUs === undefined ? never : Math.max(departure.fencedUs, this.#moves.bootedUs[1 - taker]!);
+    const fencedS = (fencedUs + fencingUs(world.setup)) / usPerSecond;
     if (nowS <= Math.max(decidedS, fencedS) + moveS) return;
     const failure = `${world.setup.services![this.#at]![0]} has failed for ${nowS - sinceS} s (${cause})`;
     world.violate(
@@ -119,9 +131,6 @@ function isReady(machine: Machine, fencedUs = 0): boolean {
   if (daemon === undefined || isInStandby(machine) || files !== other.files || hasFailedStop(machine)) return false;
   return areBothMembers(world) || daemon.bootedUs < fencedUs;
 }
-
-const hasFailedStop = ({ host }: Machine): boolean =>
-  [...(host?.inventory.values() ?? [])].some(({ state }) => state === 'stop-failed');
 
 /** Returns whether the services cannot leave the host: their stops hang or have failed, and it must not or cannot be fenced. */
 function isStuck(world: World, node: number, isSickHost: boolean): boolean {

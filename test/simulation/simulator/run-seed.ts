@@ -118,6 +118,8 @@ function hashEveryMinute(world: World, hashes: string[]): void {
 function recover(world: World, faults: Faults): void {
   if (world.violation !== undefined) return;
   faults.heal();
+  // A stop that hangs fails only at its timeout, and the operator's cleanup comes after that.
+  world.runUntil(Math.max(...world.machines.map(({ agents }) => agents.hungUntilUs)));
   converge(world, true);
   const mayFailYet = world.machines.some((machine) => hasUnnoticedDeath(world, machine));
   for (const machine of world.machines) cleanUp(world, machine, undefined);
