@@ -196,18 +196,26 @@ export class Moves implements Checker {
     const leaving = isWhole ? this.services.filter((each) => each.holder === holder) : [service];
     departure.isPermitted ||= leaving.some(({ surely }) => nowUs >= pauseEndUs(surely));
     departure.isForOther ||= leaving.length > 1 && nowUs < pauseEndUs(service.possibly);
-    // A group that has had to stay beside a complaint may leave by a failback, which does not count. So may one whose hold has just ended.
-    const { hasSymptom, services } = world.complaints!.hosts[other.index]!;
-    const { checkFailedUs } = services[at]!;
-    const holdEndsUs = [this.apartUs, this.#sickUs[other.index]! + 45 * usPerSecond, checkFailedUs + minuteUs];
-    const hasStayed =
-      nowUs > service.quietUs + 2 * usPerSecond || holdEndsUs.some((us) => Math.abs(nowUs - us) <= 2 * usPerSecond);
-    const mayFailBack = (setup.autoFailback || setup.crm) && service.surely.moves < 2 && (hasStayed || hasSymptom);
+    const mayFailBack =
+      (setup.autoFailback || setup.crm) && service.surely.moves < 2 && this.#mayBeFailback(world, at, holder);
     // In crm mode, a failed stop is fenced whatever the count.
     departure.isForced ||= isFencing && setup.crm === true && hasFailedStop(world.machines[holder]!);
     departure.isRecovery ||= hasComplaint(world, holder, at) && (isFencing || !mayFailBack);
     departure.isForced ||= !areBothMembers(world) || nowUs < this.#orderedUs + lagUs + setup.keepaliveMs * 1000;
     return departure;
+  }
+
+  /** A failback does not count. It can meet a complaint that moves nothing, and the end of a hold can meet any. */
+  #mayBeFailback({ nowUs, complaints }: World, at: number, holder: number): boolean {
+    const [here, there] = [complaints!.hosts[holder]!, complaints!.hosts[1 - holder]!];
+    const hasStayed = nowUs > this.services[at]!.quietUs + 2 * usPerSecond;
+    if (hasStayed || there.hasSymptom || here.course.sickness?.kind === 'systemd') return true;
+    const holdEndsUs = [
+      this.apartUs,
+      this.#sickUs[1 - holder]! + 45 * usPerSecond,
+      there.services[at]!.checkFailedUs + minuteUs,
+    ];
+    return holdEndsUs.some((us) => Math.abs(nowUs - us) <= 2 * usPerSecond);
   }
 }
 
