@@ -9,14 +9,7 @@ import type { PacketFilter } from './context.ts';
 import { defineAgent, done, failed, notRunning, type ParameterValues } from './define-agent.ts';
 
 type Name =
-  | 'protocol'
-  | 'portno'
-  | 'action'
-  | 'ip'
-  | 'direction'
-  | 'tickle_dir'
-  | 'sync_script'
-  | 'reset_local_on_unblock_stop';
+  'protocol' | 'portno' | 'action' | 'ip' | 'direction' | 'tickle_dir' | 'sync_script' | 'reset_local_on_unblock_stop';
 
 const noTickleAcks = 'the agent sends no tickle ACKs and resets no connections, so clients detect the move themselves';
 

@@ -11,15 +11,7 @@ import { defineAgent, done, failed, notRunning, type ParameterValues } from './d
 const minuteUs = 60_000_000;
 
 type Name =
-  | 'command'
-  | 'user'
-  | 'directory'
-  | 'log'
-  | 'restarts'
-  | 'settle_ms'
-  | 'stop_seconds'
-  | 'open_files'
-  | 'memory_mb';
+  'command' | 'user' | 'directory' | 'log' | 'restarts' | 'settle_ms' | 'stop_seconds' | 'open_files' | 'memory_mb';
 
 export const process = defineAgent<Name>({
   name: 'process',

@@ -50,9 +50,5 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   requireNewNode();
   ensureDependencies();
   const [file] = process.argv.splice(2, 1);
-  if (file !== undefined) {
-    const { register } = await import('tsx/esm/api');
-    register();
-    await import(pathToFileURL(join(root, file)).href);
-  }
+  if (file !== undefined) await import(pathToFileURL(join(root, file)).href);
 }

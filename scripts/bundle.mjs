@@ -21,7 +21,7 @@ const manifest = JSON.parse(readFileSync(here('../package.json'), 'utf8'));
 const common = {
   bundle: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   logLevel: 'warning',
 };
 const commonJs = {
@@ -116,7 +116,7 @@ async function bundleTogether(names) {
     sourcemap: true,
     metafile: true,
     external: ['koffi'],
-    // pg creates a Response to detect its runtime, for which Node.js 20 would load its whole HTTP client.
+    // pg creates a Response to detect its runtime, for which Node.js would load its whole HTTP client.
     define: names.includes('postgresql-manager.ts') ? { Response: 'undefined' } : {},
     plugins: [lazyExeca, precompiledSchemas],
     banner: {

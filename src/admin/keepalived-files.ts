@@ -96,7 +96,7 @@ function expand(base: string, pattern: string): Result<string[], string> {
 
 function alternativesOf(pattern: string): string[] | undefined {
   const patterns = [pattern];
-  for (let at = 0; at < patterns.length; ) {
+  for (let at = 0; at < patterns.length;) {
     const [, before, choices, after] = /^(.*)\{([^{}]*)\}(.*)$/.exec(patterns[at]!) ?? [];
     if (choices === undefined) at++;
     else patterns.splice(at, 1, ...choices.split(',').map((choice) => `${before}${choice}${after}`));

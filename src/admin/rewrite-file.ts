@@ -48,7 +48,7 @@ function overwrite(file: number, bytes: Buffer): void {
 }
 
 function writeAt(file: number, bytes: Buffer, position: number): void {
-  for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done, bytes.length - done, position + done);
+  for (let done = 0; done < bytes.length;) done += writeSync(file, bytes, done, bytes.length - done, position + done);
 }
 
 const lockWaitMsMax = 10_000;

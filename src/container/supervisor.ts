@@ -90,7 +90,7 @@ export class Supervisor {
   /** It counts questions instead of time, so that a pause of the whole container is no hang. */
   async #watchDaemon(ended: AbortSignal): Promise<void> {
     const { daemonAnswers, stopped, warn } = this.#plan;
-    for (let unanswered = 0; !ended.aborted && !stopped.aborted; ) {
+    for (let unanswered = 0; !ended.aborted && !stopped.aborted;) {
       if (unanswered === hangLimit.questions) {
         warn({ code: 'container-daemon-hangs', fields: {} });
         this.signalDaemon('SIGKILL');

@@ -156,7 +156,7 @@ function serve(
     void answer(request).then((result) => finish(client, result, deadlineMs));
   };
   client.once('close', release);
-  client.on('data', (chunk) => {
+  client.on('data', (chunk: Buffer) => {
     const end = chunk.indexOf(newline);
     pieces.push(end < 0 ? chunk : chunk.subarray(0, end));
     bytes += chunk.length;

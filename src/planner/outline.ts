@@ -67,7 +67,7 @@ function wantedRoles(cluster: ClusterState): ReadonlyMap<Primitive, Role> {
     primitivesOf(resource).every((primitive) => roles.get(primitive)! >= role);
   const needs = needsOf(cluster);
   // Roles only fall, so this ends even if the constraints form a cycle.
-  for (let hasChanged = true; hasChanged; ) {
+  for (let hasChanged = true; hasChanged;) {
     hasChanged = false;
     for (const need of needs) {
       if (need.primaries.some((primary) => canHave(primary, need.needs))) continue;

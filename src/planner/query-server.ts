@@ -114,7 +114,7 @@ function receive(client: Socket, received: (query: Query | undefined) => void): 
     client.removeAllListeners('data').resume();
     received(query);
   };
-  client.on('data', (chunk) => {
+  client.on('data', (chunk: Buffer) => {
     // The client sends the first line in one piece.
     const head = missingBytes === undefined ? /^\d{1,8}\n/.exec(chunk.toString('latin1', 0, 9))?.[0] : '';
     if (head === undefined || Number(head) > queryBytesMax) return finish(undefined);

@@ -112,8 +112,7 @@ export const isCibQuery = (
 export type CibAnswerValue = CibRead | CibCommit | CibVersions | CibPeer | Record<string, never>;
 
 export type CibAnswer =
-  | { readonly ok: true; readonly value: CibAnswerValue }
-  | { readonly ok: false; readonly problem: Problem };
+  { readonly ok: true; readonly value: CibAnswerValue } | { readonly ok: false; readonly problem: Problem };
 
 /** Parses a request. Returns `undefined` if it is malformed or unknown to this release. */
 export function readCibQuestion(line: string): CibQuestion | undefined {

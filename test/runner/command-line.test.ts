@@ -9,7 +9,7 @@ it.each([
   ['an option that npm has taken for itself', [], { npm_config_tier: 'ci' }, 'npm test -- --tier'],
 ])('the runner refuses %s', async (_what, args, env, message) => {
   // With --list, a runner that fails to refuse starts no test.
-  const argv = ['--import=tsx', 'test/runner/main.ts', '--list', ...args];
+  const argv = ['test/runner/main.ts', '--list', ...args];
   const ended = await execa(process.execPath, argv, { cwd: projectRoot, env, reject: false });
   expect(ended).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(message) });
 });

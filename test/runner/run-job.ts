@@ -8,8 +8,7 @@ import type { Job } from './selection.ts';
 import { wholeSuite } from './verdict.ts';
 
 export type Launch =
-  | { readonly argv: readonly string[]; readonly env: NodeJS.ProcessEnv }
-  | { readonly skipReason: string };
+  { readonly argv: readonly string[]; readonly env: NodeJS.ProcessEnv } | { readonly skipReason: string };
 
 export interface JobContext {
   readonly store: RunStore;

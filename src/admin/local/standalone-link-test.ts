@@ -145,7 +145,7 @@ class TransportLoop {
       return [...links].reduce((sum, { got }) => sum + got, 0);
     };
     const endUs = this.#clock.nowUs() + longestAnswerMs * 1000;
-    for (let before = -1; before !== receivedProbes() && this.#clock.nowUs() < endUs; ) {
+    for (let before = -1; before !== receivedProbes() && this.#clock.nowUs() < endUs;) {
       before = receivedProbes();
       if (!(await this.until(() => receivedProbes() > before, quietMs, signal))) return;
     }

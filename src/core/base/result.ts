@@ -10,8 +10,7 @@ export interface Problem {
 }
 
 export type Result<Value, Failure = Problem> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly problem: Failure };
+  { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly problem: Failure };
 
 export function success<Value>(value: Value): { readonly ok: true; readonly value: Value } {
   return { ok: true, value };

@@ -23,13 +23,7 @@ export type TakeoverAbility = (typeof takeoverAbilities)[number];
 
 /** Why a node would start nothing even with the vote. src/messages/witness.ts explains each reason. */
 export type ObstacleReason =
-  | 'membership'
-  | 'configuration'
-  | 'carrier'
-  | 'enforcement'
-  | 'maintenance'
-  | 'placement'
-  | 'failures';
+  'membership' | 'configuration' | 'carrier' | 'enforcement' | 'maintenance' | 'placement' | 'failures';
 
 /** The node machine has no view while the node is not bound to a lease. */
 export interface LeaseView {

@@ -30,9 +30,7 @@ export interface GuardUpdateParts {
 }
 
 export type GuardProgress =
-  | { readonly kind: 'pending' }
-  | { readonly kind: 'applied' }
-  | { readonly kind: 'failed'; readonly problem: Problem };
+  { readonly kind: 'pending' } | { readonly kind: 'applied' } | { readonly kind: 'failed'; readonly problem: Problem };
 
 export class GuardUpdates {
   readonly #parts: GuardUpdateParts;

@@ -27,14 +27,7 @@ import { type Machine, sleep } from './machine.ts';
  * - `does-and-fails`: it powers off and reports a failure.
  */
 export type PowerBehaviour =
-  | 'works'
-  | 'fails'
-  | 'hangs'
-  | `slow ${number}`
-  | `late ${number}`
-  | 'lies'
-  | 'half'
-  | 'does-and-fails';
+  'works' | 'fails' | 'hangs' | `slow ${number}` | `late ${number}` | 'lies' | 'half' | 'does-and-fails';
 
 export interface PowerRequest {
   readonly atUs: number;

@@ -161,7 +161,7 @@ function ownerSpells(fromUs: number, toUs: number): OwnerSpell[] {
 /** Returns the number of the first reply at or after `us`, without scanning all earlier replies. */
 function firstSince(us: number): number {
   let low = Math.max(0, count - capacity);
-  for (let high = count; low < high; ) {
+  for (let high = count; low < high;) {
     const middle = Math.floor((low + high) / 2);
     if (times[middle % capacity]! < us) low = middle + 1;
     else high = middle;

@@ -52,7 +52,7 @@ export async function connectHost<Connection extends object>(options: ConnectOpt
   let closures = 0;
   const checkRecordedHost = recordedHostCheck(options);
   try {
-    for (let greetings = 0; greetings < greetingsMax; ) {
+    for (let greetings = 0; greetings < greetingsMax;) {
       // There is no socket if nothing listens yet, or if the listener is neither root nor this daemon's user.
       const socket = await reachHost(files);
       if (socket !== undefined) {

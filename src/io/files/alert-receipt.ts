@@ -10,8 +10,7 @@ import { readPlainFile, replacePlainFile } from './plain-file.ts';
 
 /** After `failed`, another attempt may succeed. `refused` is final. */
 export type Receipt =
-  | { readonly outcome: 'delivered' }
-  | { readonly outcome: 'failed' | 'refused'; readonly reason: string };
+  { readonly outcome: 'delivered' } | { readonly outcome: 'failed' | 'refused'; readonly reason: string };
 
 const receiptBytesMax = 4096;
 

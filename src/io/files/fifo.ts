@@ -36,7 +36,7 @@ export function openFifo(path: string, handlers: FifoHandlers): Result<Fifo> {
   let budget = bytesPerSecond;
   let filledAtMs = performance.now();
   let pausing: NodeJS.Timeout | undefined;
-  socket.on('data', (bytes) => {
+  socket.on('data', (bytes: Buffer) => {
     if (performance.now() - filledAtMs >= pauseMs) fill();
     budget -= bytes.length;
     handlers.data(bytes);

@@ -76,7 +76,7 @@ export function createSegmentWriter(onProblem: (problem: Problem) => void): Segm
   const writeOneBatch = async (): Promise<void> => {
     const batch = firstBatch(chunks);
     const fd = await use(batch.path);
-    for (let done = 0; done < batch.bytes.length; ) {
+    for (let done = 0; done < batch.bytes.length;) {
       const { bytesWritten } = await writeFile(fd, batch.bytes, done, batch.bytes.length - done, batch.offset + done);
       done += bytesWritten;
     }
@@ -118,7 +118,7 @@ export function createSegmentWriter(onProblem: (problem: Problem) => void): Segm
           const fd = openSync(batch.path, openFlags, openMode);
           try {
             // write(2) may be partial. Writing the rest then reveals the error, if there is one.
-            for (let done = 0; done < batch.bytes.length; )
+            for (let done = 0; done < batch.bytes.length;)
               done += writeSync(fd, batch.bytes, done, batch.bytes.length - done, batch.offset + done);
           } finally {
             closeSync(fd);

@@ -81,7 +81,7 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
           typeof target === 'number'
             ? target
             : openSync(target, openFlagsFor(lstatSync(target, { throwIfNoEntry: false })), openMode);
-        for (let done = 0; done < bytes.length; ) done += writeSync(fd, bytes, done);
+        for (let done = 0; done < bytes.length;) done += writeSync(fd, bytes, done);
       } catch {
         // There is nowhere left to report this error.
       }

@@ -92,7 +92,7 @@ export function advertiserOf(message: Uint8Array, address: Uint8Array): Uint8Arr
   if (message.length < 24 || message[0] !== NEIGHBOUR_ADVERTISEMENT) return undefined;
   if (!equalBytes(message.subarray(8, 24), address)) return undefined;
   // Options follow the 24 fixed bytes. Each begins with its type and its length in units of eight bytes.
-  for (let offset = 24; offset + 8 <= message.length; ) {
+  for (let offset = 24; offset + 8 <= message.length;) {
     const size = (message[offset + 1] ?? 0) * 8;
     if (size === 0 || offset + size > message.length) break;
     if (message[offset] === TARGET_LINK_LAYER_ADDRESS && size === 8) return message.slice(offset + 2, offset + 8);

@@ -12,17 +12,7 @@
 export type Phase = 'unstarted' | 'running' | 'adopting' | 'acting' | 'claiming' | 'demoting' | 'stopping' | 'stopped';
 
 export type LifeEvent =
-  | 'begin'
-  | 'end'
-  | 'adopt'
-  | 'adopted'
-  | 'act'
-  | 'claim'
-  | 'claimed'
-  | 'demote'
-  | 'stop'
-  | 'finish'
-  | 'resume';
+  'begin' | 'end' | 'adopt' | 'adopted' | 'act' | 'claim' | 'claimed' | 'demote' | 'stop' | 'finish' | 'resume';
 
 /** Any other event leaves the phase as it is. For example, a probe that ends late does not disturb a later action. */
 const transitions: Readonly<Record<Phase, Partial<Record<LifeEvent, Phase>>>> = {

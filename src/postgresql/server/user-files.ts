@@ -40,7 +40,7 @@ function withOpenFile<Value>(path: string, flags: number, mode: number, use: (de
 
 function readBounded(path: string, descriptor: number): Buffer {
   const chunks: Buffer[] = [];
-  for (let bytes = 0; bytes <= fileMaxMb << 20; ) {
+  for (let bytes = 0; bytes <= fileMaxMb << 20;) {
     const chunk = Buffer.allocUnsafe(Math.max(1024, bytes));
     const length = fs.readSync(descriptor, chunk);
     if (length === 0) return Buffer.concat(chunks);

@@ -23,7 +23,7 @@ export async function untilStable(isReady: () => Promise<boolean>, patienceMs: n
   const beganMs = performance.now();
   let [used, busyAtMs, readyAtMs] = [usedMs(), beganMs, Number.POSITIVE_INFINITY];
   let waiting: string[][] = [[], [], []];
-  for (let nowMs = beganMs; nowMs - beganMs < startMsMax && nowMs - readyAtMs < restlessMs; ) {
+  for (let nowMs = beganMs; nowMs - beganMs < startMsMax && nowMs - readyAtMs < restlessMs;) {
     await delay(pollMs);
     const before = used;
     [used, nowMs] = [usedMs(), performance.now()];

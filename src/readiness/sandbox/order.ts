@@ -40,8 +40,7 @@ export interface Order<Job> extends Surroundings {
 }
 
 export type Answer<Value> =
-  | { readonly kind: 'done'; readonly value: Value }
-  | { readonly kind: 'unavailable'; readonly reason: string };
+  { readonly kind: 'done'; readonly value: Value } | { readonly kind: 'unavailable'; readonly reason: string };
 
 export const parseOrder: JsonParser<Order<{ readonly kind: string }>> = jsonParser({
   type: 'object',

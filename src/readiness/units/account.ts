@@ -7,8 +7,7 @@ import { propertyOf, type UnitProperties } from '../unit-properties.ts';
 import { listOf, statusOf, textOf } from './unit-files.ts';
 
 export type Account =
-  | { readonly kind: 'found'; readonly user: User }
-  | { readonly kind: 'missing'; readonly what: string };
+  { readonly kind: 'found'; readonly user: User } | { readonly kind: 'missing'; readonly what: string };
 
 /** The user of this process, which is root outside tests. */
 export const root: User = { name: 'root', uid: process.getuid!(), gid: process.getgid!(), groups: [] };

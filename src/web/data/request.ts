@@ -3,8 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { type Refusal, tokenHeader } from '../../protocol/web-api.ts';
 
 export type Reply<Value> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly refusal: Refusal };
+  { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly refusal: Refusal };
 
 export interface Change {
   readonly method: 'POST' | 'DELETE';

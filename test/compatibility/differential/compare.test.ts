@@ -126,8 +126,8 @@ describe('the stories', () => {
     expect(recorded.steps.map(({ step }) => step)).toEqual(steps.map(describeStep));
   });
 
-  it('are the same for one seed, and differ between seeds', () => {
-    expect(generateStory(1)).toEqual(generateStory(1));
-    expect(generateStory(1).steps).not.toEqual(generateStory(2).steps);
+  it('are the same for one seed, and differ between seeds', async () => {
+    expect(await generateStory(1)).toEqual(await generateStory(1));
+    expect((await generateStory(1)).steps).not.toEqual((await generateStory(2)).steps);
   });
 });

@@ -1,5 +1,5 @@
 /** Draws a story from a seed: a small configuration whose placement has no ties, and three events. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type Configuration,
   cleanup,
@@ -79,8 +79,8 @@ const event: fc.Arbitrary<Step[]> = node.chain((on) =>
   ),
 );
 
-export function generateStory(seed: number): Story {
+export async function generateStory(seed: number): Promise<Story> {
   const parts = fc.tuple(configuration, event, event, event);
-  const [first, ...events] = fc.sample(parts, { seed, numRuns: 1, unbiased: true })[0]!;
+  const [first, ...events] = (await fc.sample(parts, { seed, numRuns: 1, plugins: [fc.unbiased()] }))[0]!;
   return { name: `seed-${seed}`, steps: [...opening(first), ...events.flat()] };
 }

@@ -18,9 +18,9 @@ import { playVirtually } from './virtual/player.ts';
 const { RECORDINGS: recordings = join(import.meta.dirname, 'recorded'), KEEP: keep, PACE: pace = '0' } = process.env;
 const page = readFileSync(join(import.meta.dirname, '../../../docs/reference/pacemaker-differences.md'), 'utf8');
 
-function storyNamed(name: string): Story {
+async function storyNamed(name: string): Promise<Story> {
   const seed = /^seed-(\d+)$/.exec(name)?.[1];
-  const story = seed === undefined ? stories.find((one) => one.name === name) : generateStory(Number(seed));
+  const story = seed === undefined ? stories.find((one) => one.name === name) : await generateStory(Number(seed));
   if (story === undefined) throw new Error(`There is no story ${name}.`);
   return story;
 }
@@ -28,7 +28,7 @@ function storyNamed(name: string): Story {
 for (const file of readdirSync(recordings).filter((name) => name.endsWith('.json'))) {
   const name = basename(file, '.json');
   it(`${name} goes as on Pacemaker`, async () => {
-    const story = storyNamed(name);
+    const story = await storyNamed(name);
     const { observation, log } = await playVirtually(story, Number(pace));
     const recorded = JSON.parse(readFileSync(join(recordings, file), 'utf8')) as Observation;
     const lines = compare(story, recorded, observation).map((found) => describeDifference(name, found));

@@ -30,14 +30,14 @@ const { values, positionals } = parseArguments({
 const recorded = join(projectRoot, 'test/compatibility/differential/recorded');
 const page = readFileSync(join(projectRoot, 'docs/reference/pacemaker-differences.md'), 'utf8');
 const manager = values.record ? pacemaker : pairbeat;
-const chosen = positionals.length === 0 ? stories : positionals.map(storyNamed);
+const chosen = positionals.length === 0 ? stories : await Promise.all(positionals.map(storyNamed));
 
 function refuse(text: string): never {
   process.stderr.write(`${text}\n`);
   process.exit(2);
 }
 
-function storyNamed(name: string): Story {
+async function storyNamed(name: string): Promise<Story> {
   if (/^seed-[1-9]\d*$/.test(name)) return generateStory(Number(name.slice('seed-'.length)));
   return stories.find((story) => story.name === name) ?? refuse(`There is no story ${name}.`);
 }

@@ -1,6 +1,6 @@
 /**
  * Compares the commands for CIB files with those of Pacemaker 3, which must be in the folder that the argument names:
- * `npx tsx test/compatibility/pacemaker/record-effects.ts /usr/sbin`. No cluster is needed or touched.
+ * `node test/compatibility/pacemaker/record-effects.ts /usr/sbin`. No cluster is needed or touched.
  *
  * It records the effect of each command line in answers/effects.txt anew, for effects.test.ts. It also lets each side
  * apply the other's patches of random documents, and exits with 1 if a result differs.

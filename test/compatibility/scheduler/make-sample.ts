@@ -1,5 +1,5 @@
 /**
- * `tsx test/compatibility/scheduler/make-sample.ts [COUNT]` writes test/compatibility/scheduler/sample, which tests the scheduler against Pacemaker
+ * `node test/compatibility/scheduler/make-sample.ts [COUNT]` writes test/compatibility/scheduler/sample, which tests the scheduler against Pacemaker
  * on machines without it. The sample has small random CIBs that cover every feature several times, and everyday
  * situations, each with the result of `crm_simulate`. Disagreements are left out; `npm test -- scheduler-random`
  * counts those.

@@ -48,7 +48,7 @@ const structural = new Set(['cib', 'configuration', 'crm_config', 'nodes', 'reso
 async function dropElements(cib: Element, keeps: (candidate: Element) => Promise<boolean>): Promise<Element> {
   let best = cib;
   // Positions in document order; after a success the same position holds the next element.
-  for (let position = 1; position < size(best); ) {
+  for (let position = 1; position < size(best);) {
     const element = [...everyElement(best)][position] as Element;
     const candidate = structural.has(element.name) ? undefined : withoutElement(best, element);
     if (candidate !== undefined && (await keeps(candidate))) best = candidate;

@@ -100,7 +100,7 @@ export class Checks {
   /** Waits until the pair has been redundant for a few seconds and has acknowledged writes. Returns the primary. */
   async recovers(seconds: number): Promise<SimulatedNode> {
     const endMs = this.#world.time.nowMs + 1000 * seconds;
-    for (let steadySeconds = 0; steadySeconds < 4; ) {
+    for (let steadySeconds = 0; steadySeconds < 4;) {
       const { writes } = this;
       await this.#world.pass(1);
       steadySeconds = this.redundantPrimary !== undefined && this.writes > writes ? steadySeconds + 1 : 0;

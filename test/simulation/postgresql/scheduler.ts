@@ -39,7 +39,7 @@ export class Scheduler {
   }
 
   async #watchPeer({ boot, daemon, peer, world }: SimulatedNode): Promise<void> {
-    for (let silentMs = 0; ; ) {
+    for (let silentMs = 0; ;) {
       await boot.sleep(deadtimeMs / 2);
       silentMs = daemon.hasContact || !daemon.isRunning ? 0 : silentMs + deadtimeMs / 2;
       if (silentMs >= deadtimeMs && daemon.peerIs === 'up') daemon.setPeer('lost');

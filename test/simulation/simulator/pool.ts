@@ -181,11 +181,7 @@ function startWorker(): ChildProcess {
   const extension = extname(import.meta.filename);
   return fork(join(import.meta.dirname, `worker${extension}`), {
     // Events and packets are short-lived, so a larger young generation saves copying.
-    execArgv: [
-      '--max-semi-space-size=32',
-      '--min-semi-space-size=32',
-      ...(extension === '.ts' ? ['--import', 'tsx'] : []),
-    ],
+    execArgv: ['--max-semi-space-size=32', '--min-semi-space-size=32'],
   });
 }
 

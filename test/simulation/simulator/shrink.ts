@@ -97,7 +97,7 @@ class Search {
   simplifyPair(): void {
     const { links } = this.#plan.setup;
     if (links.length > 1) this.#trySetup({ links: links.slice(0, 1) });
-    for (let at = 0; at < this.#plan.setup.groups.length; ) {
+    for (let at = 0; at < this.#plan.setup.groups.length;) {
       const { groups } = this.#plan.setup;
       const fewer = groups.toSpliced(at, 1).map((group, index) => ({ ...group, index }));
       if (groups.length === 1 || !this.#trySetup({ groups: fewer })) at++;
@@ -114,7 +114,7 @@ class Search {
   simplifyFaults(): void {
     for (let at = 0; at < this.#plan.faults.length; at++) {
       for (const simpler of simplerFaults) {
-        for (let again = true; again; ) {
+        for (let again = true; again;) {
           const fault = this.#plan.faults[at]!;
           const tried = simpler(fault);
           again = tried !== undefined && this.#try(this.#withFault(at, tried));

@@ -27,13 +27,7 @@ export interface VirtualTime {
 
 /** How an agent behaves. `start-lies` reports success without starting the resource. */
 export type Behaviour =
-  | 'normal'
-  | 'start-fails'
-  | 'start-hangs'
-  | 'stop-fails'
-  | 'stop-hangs'
-  | 'start-lies'
-  | 'stop-lies';
+  'normal' | 'start-fails' | 'start-hangs' | 'stop-fails' | 'stop-hangs' | 'start-lies' | 'stop-lies';
 
 /**
  * How a fence device behaves. `fails` reports a failure and does nothing. `hangs` does not answer, and may have acted.

@@ -13,7 +13,7 @@ export interface Measurement {
 }
 
 export async function measureRefusals(): Promise<Measurement[]> {
-  const argv = ['--max-old-space-size=256', '--import', 'tsx', join(projectRoot, 'test/support/limits/refuse-all.ts')];
+  const argv = ['--max-old-space-size=256', join(projectRoot, 'test/support/limits/refuse-all.ts')];
   const { stdout } = await execa(process.execPath, argv, { lines: true });
   return stdout.map((line) => JSON.parse(line) as Measurement);
 }

@@ -56,7 +56,7 @@ export function listAddresses(fd: number): Set<string> | undefined {
 const receive = (fd: number): number => libc.recvfrom(fd, buffer, buffer.length, MSG_DONTWAIT, null, null);
 
 function* messages(size: number): Generator<{ readonly type: number; readonly address: string | undefined }> {
-  for (let at = 0; at + 16 <= size; ) {
+  for (let at = 0; at + 16 <= size;) {
     const length = buffer.readUInt32LE(at);
     if (length < 16) return;
     const type = buffer.readUInt16LE(at + 4);
@@ -67,7 +67,7 @@ function* messages(size: number): Generator<{ readonly type: number; readonly ad
 }
 
 function localAddress(from: number, to: number): string | undefined {
-  for (let at = from; at + 4 <= to; ) {
+  for (let at = from; at + 4 <= to;) {
     const length = buffer.readUInt16LE(at);
     if (length < 4) return undefined;
     if (buffer.readUInt16LE(at + 2) === IFA_LOCAL && length === 8)

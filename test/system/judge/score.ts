@@ -4,8 +4,7 @@ import type { Result } from '../../support/results.ts';
 import { type Case, titleOf } from './case.ts';
 
 export type ClientResult =
-  | { readonly kind: 'served' | 'not cut' }
-  | { readonly kind: 'hurt' | 'hurt before the cut'; readonly answer: string };
+  { readonly kind: 'served' | 'not cut' } | { readonly kind: 'hurt' | 'hurt before the cut'; readonly answer: string };
 
 export interface Observation {
   /** The reasons that the change has added to the verdict. */

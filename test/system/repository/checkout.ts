@@ -39,8 +39,6 @@ export function runRelease(checkout: string, args: readonly string[], variables:
 
 export function runSigning(checkout: string, variables: object): SpawnSyncReturns<string> {
   const env = { ...process.env, GITHUB_REPOSITORY: '', ...variables };
-  // The workflow's Node.js runs TypeScript by itself, but an older one does not.
-  const loader = join(projectRoot, 'node_modules/tsx/dist/loader.mjs');
-  const args = ['--import', loader, 'packaging/repository/sign.ts', tag];
+  const args = ['packaging/repository/sign.ts', tag];
   return spawnSync(process.execPath, args, { cwd: checkout, env, encoding: 'utf8' });
 }

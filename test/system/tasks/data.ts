@@ -56,7 +56,7 @@ function stepsOn(site: Site): Step[] {
       );
     },
     async 'logs, caches and temporary files under load are no data'() {
-      for (const endMs = Date.now() + Number(values.minutes) * 60_000; Date.now() < endMs; ) {
+      for (const endMs = Date.now() + Number(values.minutes) * 60_000; Date.now() < endMs;) {
         assert.equal((await ask('/large', '--limit-rate', '20M')).code, 0);
         assert.equal((await ask('/', '--data', 'x'.repeat(100_000))).code, 0);
       }

@@ -1,7 +1,7 @@
 /**
  * `pairbeat add files` on whole hosts, with nginx under a real client. Arguments select stories.
  *
- *   node --import tsx test/system/tasks/files.ts [certbot] [trouble] [request] [git] [restored] [cut] [large] [interrupted]
+ *   node test/system/tasks/files.ts [certbot] [trouble] [request] [git] [restored] [cut] [large] [interrupted]
  */
 import assert from 'node:assert/strict';
 import { exitCode } from '../../support/results.ts';

@@ -18,8 +18,7 @@ export interface FakeDaemon {
 }
 
 export type FakeAnswer =
-  | Result<unknown>
-  | ((args: unknown, caller: Caller) => Promise<Result<unknown>> | AsyncIterable<Result<unknown>>);
+  Result<unknown> | ((args: unknown, caller: Caller) => Promise<Result<unknown>> | AsyncIterable<Result<unknown>>);
 
 export async function startFakeDaemon(
   answers: Partial<Record<Verb, FakeAnswer>>,

@@ -1,16 +1,16 @@
 /** Tests the encoding and splitting of control socket frames. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createFrameReader, encodeFrame, maximumFrameBytes } from '../../../src/protocol/frames.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
 describe('a frame reader', () => {
-  it('returns the sent frames, however the stream was split into chunks', () => {
+  it('returns the sent frames, however the stream was split into chunks', async () => {
     const objects = fc.array(fc.dictionary(fc.string(), fc.oneof(fc.string(), fc.integer(), fc.boolean())), {
       maxLength: 8,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         objects,
         fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 50 }),

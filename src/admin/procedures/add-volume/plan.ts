@@ -6,8 +6,7 @@ import type { Summary } from '../runner/task.ts';
 import { sizeText } from '../volume/disks.ts';
 
 export type DiskRequest =
-  | { readonly devices: Both<string> }
-  | { readonly bytes: number; readonly volumeGroup?: string | undefined };
+  { readonly devices: Both<string> } | { readonly bytes: number; readonly volumeGroup?: string | undefined };
 
 export interface VolumeRequest {
   readonly directory: string;

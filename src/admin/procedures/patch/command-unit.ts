@@ -26,8 +26,7 @@ export interface Launch {
 }
 
 export type CommandState =
-  | { readonly kind: 'absent' | 'running' | 'succeeded' }
-  | { readonly kind: 'failed'; readonly how: string };
+  { readonly kind: 'absent' | 'running' | 'succeeded' } | { readonly kind: 'failed'; readonly how: string };
 
 export interface Progress {
   readonly state: CommandState;

@@ -63,9 +63,7 @@ export interface Unfinished<Outcome> {
 }
 
 export type Checked<Outcome> =
-  | Planned<Outcome>
-  | Unfinished<Outcome>
-  | { readonly kind: 'unchanged'; readonly outcome: Outcome };
+  Planned<Outcome> | Unfinished<Outcome> | { readonly kind: 'unchanged'; readonly outcome: Outcome };
 
 export interface Procedure<Outcome> {
   /** Each released command keeps its own problem codes. */

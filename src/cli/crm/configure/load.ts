@@ -64,7 +64,7 @@ export function load(
   const deletions = new Set(editedIds.filter((id) => !defined.has(id)).map((id) => `delete ${quoted(id)}`));
   let pending = [...statements, ...withComments(logicalLines([...deletions].join('\n')))];
   let faults: FileError[] = [];
-  for (let last = -1; pending.length > 0 && pending.length !== last; ) {
+  for (let last = -1; pending.length > 0 && pending.length !== last;) {
     last = pending.length;
     faults = [];
     pending = pending.filter(({ line, comments }) => {

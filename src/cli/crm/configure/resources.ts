@@ -59,7 +59,7 @@ export function readNode(cursor: Cursor): RawElement {
   // The keyword `attributes` is optional.
   const bare = readPairs(cursor, '<node attribute>=', { needsValues: true });
   if (bare.length > 0) sets.push(element('instance_attributes', {}, bare));
-  for (let part = cursor.takeKeyword('attributes', 'utilization'); part !== undefined; ) {
+  for (let part = cursor.takeKeyword('attributes', 'utilization'); part !== undefined;) {
     sets.push(
       part === 'attributes'
         ? readSet(cursor, 'instance_attributes', '<node attribute>=')

@@ -10,16 +10,7 @@ import { type OptionTable, optionWarnings, parseOptions } from '../../common/opt
 import { directoriesOf, directoryOptions } from '../tool-options.ts';
 
 export type HeartbeatAction =
-  | 'start'
-  | 'stop'
-  | 'reload'
-  | 'restart'
-  | 'status'
-  | 'version'
-  | 'check'
-  | 'defaults'
-  | 'effective'
-  | 'help';
+  'start' | 'stop' | 'reload' | 'restart' | 'status' | 'version' | 'check' | 'defaults' | 'effective' | 'help';
 
 export interface HeartbeatOptions {
   readonly action: HeartbeatAction;

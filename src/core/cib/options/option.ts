@@ -37,9 +37,7 @@ export interface OptionDefinition {
  * proves. One that is not needed is accepted silently. An unsupported one causes a warning (unsupported-settings.ts).
  */
 export type Mark =
-  | { readonly kind: 'honoured' }
-  | { readonly kind: 'not-needed'; readonly reason: string }
-  | Unsupported;
+  { readonly kind: 'honoured' } | { readonly kind: 'not-needed'; readonly reason: string } | Unsupported;
 
 export interface Unsupported {
   readonly kind: 'unsupported';

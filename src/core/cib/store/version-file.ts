@@ -86,9 +86,7 @@ export const temporaryChangesMax = 16;
 
 /** Whether a commit begins a temporary change, ends some, or exempts objects from the revert of all open ones. */
 export type TemporaryStep =
-  | { readonly begins: string }
-  | { readonly ends: readonly string[] }
-  | { readonly keeps: readonly string[] };
+  { readonly begins: string } | { readonly ends: readonly string[] } | { readonly keeps: readonly string[] };
 
 export interface VersionEntry {
   readonly version: Version;

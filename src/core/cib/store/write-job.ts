@@ -35,8 +35,7 @@ import { temporaryDigests } from './temporary.ts';
 
 /** The result of a job. `isUncertain` means that it failed, but the version may still be on disk after a restart. */
 export type JobResult =
-  | { readonly ok: true }
-  | { readonly ok: false; readonly problem: Problem; readonly isUncertain: boolean };
+  { readonly ok: true } | { readonly ok: false; readonly problem: Problem; readonly isUncertain: boolean };
 
 /**
  * Starts writing the version `next`. A failed write fails the whole job only if it `isRequired`. The write of cib.xml

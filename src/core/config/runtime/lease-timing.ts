@@ -12,8 +12,7 @@
  * `timeoutMs` of a watchdog is the time until its reset, which is twice the device's timeout for some drivers.
  */
 export type Enforcement =
-  | { readonly kind: 'watchdog'; readonly timeoutMs: number }
-  | { readonly kind: 'lifetime' | 'none' };
+  { readonly kind: 'watchdog'; readonly timeoutMs: number } | { readonly kind: 'lifetime' | 'none' };
 
 /** The kernel counts an address lifetime in whole seconds, so a shorter deadtime gives no shorter lease. */
 const shortestDeadtimeMs = 1000;

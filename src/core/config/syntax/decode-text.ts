@@ -37,7 +37,7 @@ function readUtf8(bytes: Uint8Array): string | undefined {
 /** Decodes each character separately, because different editors may have changed the same file. */
 function decodeMixed(bytes: Uint8Array): string {
   const parts: string[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const codes: number[] = [];
     while (at < bytes.length && codes.length < charactersPerPart) {
       const code = codePointAt(bytes, at);
@@ -90,7 +90,7 @@ export function decodeEscapedBytes(text: string): string {
   if (!escapedByte.test(text)) return text;
   const upperHalf = oneByte.decode(Uint8Array.from({ length: 0x80 }, (_, at) => 0x80 + at));
   const parts: string[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const codes: number[] = [];
     while (at < text.length && codes.length < charactersPerPart) {
       // The second half of a surrogate pair may look like an escaped byte, so a pair is read as one code point.

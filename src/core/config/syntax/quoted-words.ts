@@ -15,7 +15,7 @@ const quotedPart = /"((?:[^"\\]|\\.)*)"|'([^']*)'/g;
 /** Returns undefined if a quote is not closed. */
 export function splitQuotedWords(line: Line): QuotedWord[] | undefined {
   const words: QuotedWord[] = [];
-  for (let at = 0; at < line.text.length && line.text[at] !== '#'; ) {
+  for (let at = 0; at < line.text.length && line.text[at] !== '#';) {
     if (/\s/.test(line.text[at]!)) {
       at += 1;
       continue;

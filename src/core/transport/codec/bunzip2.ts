@@ -34,7 +34,7 @@ function decode(bits: BitReader, limit: number): Uint8Array {
   const output = new Output(limit);
   // Before run-length decoding, a block is at most a quarter longer than its output.
   const buffer = new Uint8Array(Math.min(level * blockUnitBytes, Math.ceil(limit * 1.25)));
-  for (let combined = 0; ; ) {
+  for (let combined = 0; ;) {
     const marker = bits.read(24) * 0x1000000 + bits.read(24);
     if (marker === endMagic) {
       expect(bits.read32() === combined >>> 0);

@@ -29,7 +29,7 @@ export function findClassicSignature(bytes: Uint8Array): Result<ClassicSignature
   if (end < classicStart.length || !hasTextAt(bytes, end, classicEnd)) return failure('truncated');
   let found: { start: number; end: number } | undefined;
   let lines = 0;
-  for (let at = classicStart.length; at < end; ) {
+  for (let at = classicStart.length; at < end;) {
     const lineEnd = bytes.indexOf(newline, at);
     if (lineEnd < 0 || lineEnd >= end) return failure('malformed');
     if (++lines > wireLimits.fields) return failure('too-many-fields');
@@ -93,7 +93,7 @@ export function decodeClassic(bytes: Uint8Array): Result<Message> {
   const end = bytes.length - classicEnd.length;
   if (!hasTextAt(bytes, 0, classicStart) || !hasTextAt(bytes, end, classicEnd)) return failure('malformed');
   const fields: Field[] = [];
-  for (let at = classicStart.length; at < end; ) {
+  for (let at = classicStart.length; at < end;) {
     const lineEnd = bytes.indexOf(newline, at);
     if (lineEnd < 0 || lineEnd >= end) return failure('malformed');
     if (fields.length === wireLimits.fields) return failure('too-many-fields');

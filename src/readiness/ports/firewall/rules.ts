@@ -15,8 +15,7 @@ export interface Packet {
 export type Condition = (packet: Packet) => Ranges | undefined;
 
 export type Action =
-  | { readonly kind: 'accept' | 'drop' | 'return' }
-  | { readonly kind: 'jump' | 'goto'; readonly chain: string };
+  { readonly kind: 'accept' | 'drop' | 'return' } | { readonly kind: 'jump' | 'goto'; readonly chain: string };
 
 export interface Rule {
   readonly condition: Condition;

@@ -23,7 +23,7 @@ export class Bundler {
       outfile,
       bundle: true,
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       format: 'esm',
       // With the bundle's own URL, every module would take itself for the main program, and none would find the project.
       define: { 'import.meta.url': JSON.stringify(pathToFileURL(join(root, entry)).href) },

@@ -72,7 +72,7 @@ function makeSwitchboard(): Switchboard {
 function render(text: string, start: number, end: number, sites: readonly Site[]): string {
   let out = '';
   let at = start;
-  for (let index = 0; index < sites.length; ) {
+  for (let index = 0; index < sites.length;) {
     const site = sites[index]!;
     let next = index + 1;
     while (next < sites.length && sites[next]!.end <= site.end) next++;

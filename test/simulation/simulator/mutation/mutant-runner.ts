@@ -5,9 +5,7 @@
  */
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { RunnerTestCase } from 'vitest';
-import { VitestTestRunner } from 'vitest/runners';
-import { getFn } from 'vitest/suite';
+import { type RunnerTestCase, TestRunner } from 'vitest';
 import { projectRoot as root } from '../../../support/project-root.ts';
 import { type BatchLine, type BatchPlan, batchVariable, beganPrefix, readLines } from './batch-files.ts';
 import { cpuTimeMs } from './cpu-time.ts';
@@ -21,12 +19,12 @@ const warmUpMs = 20;
 const noted = new Set<number>();
 const tries = new Map<number, number>();
 
-export default class MutantRunner extends VitestTestRunner {
+export default class MutantRunner extends TestRunner {
   readonly #directory = process.env[batchVariable] ?? '';
   readonly #plan = JSON.parse(readFileSync(join(this.#directory, 'plan.json'), 'utf8')) as BatchPlan;
 
   async runTask(test: RunnerTestCase): Promise<void> {
-    const run = getFn(test) as () => unknown;
+    const run = TestRunner.getTestFn(test) as () => unknown;
     const name = [...namesOf(test)].reverse().join(' > ');
     const file = relative(root, test.file.filepath);
     const switches = switchboard();

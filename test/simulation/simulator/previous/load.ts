@@ -14,7 +14,7 @@ export function loadFromRelease(commit: string, entry: string): unknown {
     bundle: true,
     packages: 'external',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     // A simulation run cannot wait for `import()`.
     format: 'cjs',
     banner: { js: "'use strict';" },

@@ -68,7 +68,7 @@ export async function pressCtrlCThroughout(host: Host, words: readonly string[])
 export async function cutPowerThroughout(host: Host, words: readonly string[]): Promise<void> {
   const command = host.run(['pairbeat', ...words]);
   await waitUntil('the task has begun', 60_000, () => begunStep(host) > 0, 10);
-  for (let step = begunStep(host); step > 0; ) {
+  for (let step = begunStep(host); step > 0;) {
     const cut = step;
     console.log(`  power cut at step ${cut}`);
     await reboot(host);

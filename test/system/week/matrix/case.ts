@@ -89,7 +89,7 @@ async function startPair(world: World): Promise<void> {
  */
 async function operate(world: World, first: Ending): Promise<void> {
   const { site, plan } = world;
-  for (let ending = first; ending.kind !== 'no-node'; ) {
+  for (let ending = first; ending.kind !== 'no-node';) {
     const wait = ending.kind === 'may-wait' ? ending : undefined;
     const running = [world.active, world.passive].filter((host) => world.historyOf(host).isRunning);
     const host = wait ? site.hosts[wait.node] : running[0];

@@ -87,7 +87,7 @@ async function runEvents(pair: Pair, results: Results): Promise<void> {
   for (const half of [1, 2] as const) {
     results.print(half === 1 ? 'First half: all events.' : 'Second half: events that leave the processes running.');
     sample(half);
-    for (const end = elapsed() + duration / 2; elapsed() < end; ) {
+    for (const end = elapsed() + duration / 2; elapsed() < end;) {
       const event = events.next().value;
       number++;
       if (half === 2 && !leavesProcessesRunning(event)) continue;

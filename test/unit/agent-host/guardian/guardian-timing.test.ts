@@ -37,8 +37,8 @@ it('acts at once if the margin is as long as the deadtime', () => {
   expect(guardianDeadlineUs(at(5, 2, 10))).toBe(5);
 });
 
-it('never waits past the deadline, and less than a millisecond short of it', () => {
-  fc.assert(
+it('never waits past the deadline, and less than a millisecond short of it', async () => {
+  await fc.assert(
     fc.property(
       fc.nat(10_000_000),
       fc.integer({ min: 1, max: 60_000 }),

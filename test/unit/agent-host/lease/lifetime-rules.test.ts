@@ -1,5 +1,5 @@
 /** Tests the arithmetic of address lifetimes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { lifetimeSeconds, lifetimeStep, nextStepUs } from '../../../../src/agent-host/lease/lifetime-rules.ts';
 import { canKernelEnd } from '../../../../src/core/config/resources/services.ts';
@@ -9,8 +9,8 @@ it('a lifetime is the remaining lease plus the tolerance, rounded down', () => {
   expect(remainingMs.map((ms) => lifetimeSeconds(9e6 + ms * 1000, 9e6))).toEqual([-5, 0, 1, 1, 2]);
 });
 
-it('two renewals make an address last to the end of any lease, and not beyond the tolerance', () => {
-  fc.assert(
+it('two renewals make an address last to the end of any lease, and not beyond the tolerance', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 900_000, max: 60e6 }), fc.nat(100_000), (untilUs, lateUs) => {
       let endsUs = lifetimeSeconds(untilUs, 0) * 1e6;
       const nowUs = nextStepUs(endsUs, untilUs, 0) + lateUs;

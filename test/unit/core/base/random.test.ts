@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createRandom, nextUint32, randomBetween } from '../../../../src/core/base/random.ts';
 
@@ -15,8 +15,8 @@ describe('the seeded generator', () => {
     expect(Array.from({ length: 20 }, () => nextUint32(restored))).toEqual(draw(7, 21).slice(1));
   });
 
-  it('gives other numbers for a neighbouring seed', () => {
-    fc.assert(
+  it('gives other numbers for a neighbouring seed', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const both = [...draw(seed, 8), ...draw(seed + 1, 8)];
         expect(new Set(both).size).toBe(16);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arm, createTimers, disarm, earliest, takeDue } from '../../../../src/core/base/timers.ts';
 
@@ -32,9 +32,9 @@ describe('timers', () => {
     expect(takeDue(timers, 500)).toEqual(['deaf']);
   });
 
-  it('come earliest first, equal times by name, whatever order they were armed in; the others stay', () => {
+  it('come earliest first, equal times by name, whatever order they were armed in; the others stay', async () => {
     const name = fc.constantFrom(...'abcdef');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(name, fc.nat(10))), fc.nat(10), (armed, nowUs) => {
         const timers = createTimers();
         const last = new Map(armed);

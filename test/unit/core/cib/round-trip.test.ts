@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findById, idsOf, removeById } from '../../../../src/core/cib/edit.ts';
 import { completeIds } from '../../../../src/core/cib/ids.ts';
@@ -88,8 +88,8 @@ const cib = fc
   .map((children): RawElement => ({ name: 'cib', attributes: { epoch: '1' }, children }));
 
 describe('the round trip of any tree', () => {
-  it('keeps every element, attribute, comment and order, and is stable from the first print on', () => {
-    fc.assert(
+  it('keeps every element, attribute, comment and order, and is stable from the first print on', async () => {
+    await fc.assert(
       fc.property(cib, (root) => {
         const text = writeXml(root);
         const printed = printedOf(text);
@@ -100,8 +100,8 @@ describe('the round trip of any tree', () => {
     );
   });
 
-  it('yields findings with positions inside the text, and the same findings without the text', () => {
-    fc.assert(
+  it('yields findings with positions inside the text, and the same findings without the text', async () => {
+    await fc.assert(
       fc.property(cib, (root) => {
         const text = writeXml(root);
         const result = parseCib(text);
@@ -117,8 +117,8 @@ describe('the round trip of any tree', () => {
     );
   });
 
-  it('can find and remove every ID', () => {
-    fc.assert(
+  it('can find and remove every ID', async () => {
+    await fc.assert(
       fc.property(cib, (root) => {
         const result = parseCib(writeXml(root));
         if (!result.ok) throw new Error('unreadable');

@@ -1,5 +1,5 @@
 /** Tests with random input that the parsers never throw, never hang and never reveal a key. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { directiveNames } from '../../../../src/core/config/directives.ts';
 import { maxFindings } from '../../../../src/core/config/findings.ts';
@@ -36,8 +36,8 @@ const likelyText = fc
 const text = fc.oneof(anyText, likelyText);
 
 describe('parsers on arbitrary text', () => {
-  test('return findings whose positions are inside the text', () => {
-    fc.assert(
+  test('return findings whose positions are inside the text', async () => {
+    await fc.assert(
       fc.property(text, text, text, text, (haCf, haresources, authkeys, pairbeatConf) => {
         const parsed = parseConfiguration({ haCf, haresources, authkeys, pairbeatConf }, testHost);
         expect(parsed.findings.length).toBeLessThanOrEqual(maxFindings + 1);
@@ -53,8 +53,8 @@ describe('parsers on arbitrary text', () => {
     );
   });
 
-  test('findings and digest are the same each time', () => {
-    fc.assert(
+  test('findings and digest are the same each time', async () => {
+    await fc.assert(
       fc.property(likelyText, likelyText, (haCf, haresources) => {
         expect(parse({ haCf, haresources })).toEqual(parse({ haCf, haresources }));
       }),
@@ -75,13 +75,13 @@ describe('parsers on arbitrary text', () => {
     expect(findings.map((finding) => finding.code)).toContain('too-many-findings');
   });
 
-  test('no finding shows a key, wherever it is in authkeys', () => {
+  test('no finding shows a key, wherever it is in authkeys', async () => {
     const key = 'Zq7rT0pXw9LmB3vK';
     const damage = fc.array(
       fc.constantFrom('auth', '1', '2', 'sha1', 'sh1', 'crc', '#', '16', '-1', key, `1${key}`, `${key}#`),
       { maxLength: 5 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(damage, { maxLength: 5 }), (lines) => {
         const authkeys = lines.map((words) => words.join(' ')).join('\n');
         const { findings } = parse({ authkeys });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeName } from '../../../../src/core/base/types.ts';
 import type { JournalRecord } from '../../../../src/core/journal/records.ts';
@@ -263,7 +263,7 @@ describe('failover waterfall', () => {
     expect(only([...crash, ...later]).totalMs).toBe(302);
   });
 
-  it('has six phases without gap or overlap, for any records', () => {
+  it('has six phases without gap or overlap, for any records', async () => {
     const times = fc.nat(10_000_000);
     const records = fc.array(
       fc.oneof<fc.Arbitrary<FailoverRecord>[]>(
@@ -285,7 +285,7 @@ describe('failover waterfall', () => {
           .map(([us, finishedUs, announcedUs]) => result(us, 'vip', { finishedUs, announcedUs })),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(records, (given) => {
         for (const { phases, totalMs } of failovers(given, 0)) {
           expect(phases.map(({ name }) => name)).toEqual(phaseNames.filter((name) => name !== 'lease'));

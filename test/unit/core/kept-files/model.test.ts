@@ -2,7 +2,7 @@
  * Runs the rule for the direction of a copy through random histories of edits, backups, restores, wipes and power cuts.
  * The model knows which edits each folder descends from, which the rule does not.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   type Agreement,
@@ -207,18 +207,18 @@ const action = fc.tuple(
   fc.nat(29),
 );
 
-it('never copies over an edit from which the sender does not descend', () => {
+it('never copies over an edit from which the sender does not descend', async () => {
   let copies = 0;
   const run = (actions: Action[]): void => {
     const model = new Model();
     for (const one of actions) model.act(one);
     copies += model.copies;
   };
-  fc.assert(fc.property(fc.array(action, { maxLength: 40, size: 'max' }), run), { numRuns: 1500 });
+  await fc.assert(fc.property(fc.array(action, { maxLength: 40, size: 'max' }), run), { numRuns: 1500 });
   expect(copies).toBeGreaterThan(300);
 });
 
-it('copies an edit on either host once a choice has ended any history', () => {
+it('copies an edit on either host once a choice has ended any history', async () => {
   const run = (actions: Action[], chosen: 0 | 1, editor: 0 | 1): void => {
     const model = new Model();
     const end: Action[] = [
@@ -230,7 +230,7 @@ it('copies an edit on either host once a choice has ended any history', () => {
     for (const one of [...actions, ...end]) model.act(one);
     expect(model.isEqual).toBe(true);
   };
-  fc.assert(fc.property(fc.array(action, { maxLength: 20 }), host, host, run), { numRuns: 200 });
+  await fc.assert(fc.property(fc.array(action, { maxLength: 20 }), host, host, run), { numRuns: 200 });
 });
 
 it.each([0, 1] as const)('copies an edit after host %i has lost power between the records of an agreement', (cut) => {

@@ -1,5 +1,5 @@
 /** Tests that the caches of the encoder and the decoder change no byte and no field. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createPacketMemo, encodeHead, encodePacket, openPacket } from '../../../../src/core/transport/auth/packet.ts';
 import { type Field, type Message, textOf } from '../../../../src/core/transport/codec/message.ts';
@@ -26,8 +26,8 @@ const messages = fc.array(
 );
 
 describe('fields cached from the last status', () => {
-  it('decode like uncached fields, whatever else changes', () => {
-    fc.assert(
+  it('decode like uncached fields, whatever else changes', async () => {
+    await fc.assert(
       fc.property(messages, fc.array(fc.nat({ max: 3 }), { maxLength: 12 }), (said, order) => {
         const memo = createFieldMemo();
         for (const index of order) {
@@ -64,8 +64,8 @@ describe('fields cached from the last status', () => {
 });
 
 describe('a head that is encoded already', () => {
-  it.each(['netstring', 'netstring-with-auth'] as const)('changes no byte of a %s packet', (format) => {
-    fc.assert(
+  it.each(['netstring', 'netstring-with-auth'] as const)('changes no byte of a %s packet', async (format) => {
+    await fc.assert(
       fc.property(messages, fc.nat({ max: 8 }), ([message], count) => {
         const head = encodeHead(message!.fields.slice(0, count));
         const plain = encodePacket(message!, keys('sha256'), hashes, format);

@@ -1,7 +1,7 @@
 /**
  * Tests that packets from attackers, or from a faulty peer with the key, cannot change, crash or bloat the transport.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodePacket } from '../../../../src/core/transport/auth/packet.ts';
 import type { Field, Message } from '../../../../src/core/transport/codec/message.ts';
@@ -31,11 +31,11 @@ describe('without a valid MAC', () => {
     cut: fc.boolean(),
   });
 
-  it('no packet changes anything but counters, log limits and the flood limiter', () => {
+  it('no packet changes anything but counters, log limits and the flood limiter', async () => {
     const { state } = pair.members.node2;
     const digest = digestOf(state);
     const nowUs = state.nowUs;
-    fc.assert(
+    await fc.assert(
       fc.property(mutation, ({ index, position, value, cut }) => {
         const original = fromNode1[index % fromNode1.length]!;
         const at = position % original.bytes.length;
@@ -159,9 +159,9 @@ function deliver(state: TransportState, said: Message, nowUs: number): void {
   }
 }
 
-it('survives every message that a sender with the key can write', () => {
+it('survives every message that a sender with the key can write', async () => {
   let believed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(message, fc.nat({ max: 80 })), { minLength: 30, maxLength: 60, size: 'max' }),
       (script) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createRandom, randomBetween } from '../../../../src/core/base/random.ts';
 import { nodeName } from '../../../../src/core/base/types.ts';
@@ -74,7 +74,7 @@ describe('a replayed packet', () => {
     expect(transportView(lonely.members.node2.state).links.map(({ up }) => up)).toEqual([false, true]);
   });
 
-  it('is acted on once in any order and with any number of copies', () => {
+  it('is acted on once in any order and with any number of copies', async () => {
     // The receiver has the generation that the sender has accepted, so all of these packets are fresh to it.
     const connected = new Pair().start('node1', 'node2').run(ms(50));
     for (let number = 1; number <= 12; number++) {
@@ -87,7 +87,7 @@ describe('a replayed packet', () => {
       .map(({ bytes }) => bytes);
     let mostDelivered = 0;
     const order = fc.array(fc.nat({ max: packets.length - 1 }), { minLength: 20, maxLength: 120 });
-    fc.assert(
+    await fc.assert(
       fc.property(order, (indices) => {
         const receiver = started('node2');
         const delivered: string[] = [];
@@ -118,11 +118,11 @@ describe('two transports with loss', () => {
   it('deliver every message exactly once when the only link loses 30 %', () => exactlyOnce([linkA], () => 30));
   it('deliver every message exactly once when both links lose 30 %', () => exactlyOnce([linkA, linkB], () => 30));
 
-  function exactlyOnce(
+  async function exactlyOnce(
     links: Pair['recorded'][number]['link'][],
     lossPercent: (link: Delivery['link']) => number,
-  ): void {
-    fc.assert(
+  ): Promise<void> {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const random = createRandom(seed);
         const dice = (sides: number) => randomBetween(random, 0, sides - 1);

@@ -156,7 +156,7 @@ it('returns each event once, page by page', async () => {
   }
   history.flushSync();
   const events: HistoryEvent[] = [];
-  for (let sinceMs: number | undefined = 0; sinceMs !== undefined; ) {
+  for (let sinceMs: number | undefined = 0; sinceMs !== undefined;) {
     const page = await history.page(sinceMs, 8);
     events.push(...page.events);
     sinceMs = page.nextMs;

@@ -37,7 +37,7 @@ function service(changes: Partial<AddressedRequest> = {}) {
   const run = async (seconds: number, world: Partial<WatchParts> = {}): Promise<string[]> => {
     Object.assign(parts, world);
     const events: string[] = [];
-    for (const endMs = Date.now() + seconds * 1000; Date.now() < endMs; ) {
+    for (const endMs = Date.now() + seconds * 1000; Date.now() < endMs;) {
       const delayMs = watch.serve({ url: 'http://192.0.2.1/', address: '192.0.2.1', accepts: 'below500', ...changes });
       await vi.advanceTimersByTimeAsync(10);
       const shown = watch.isStarting ? 'starting' : watch.failingFor() && 'down';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { JournalRecord } from '../../../../src/core/journal/records.ts';
 import { decodeLine, encodeLine } from '../../../../src/io/journal/line.ts';
@@ -13,16 +13,16 @@ const anyRecord: fc.Arbitrary<JournalRecord> = fc.record({
 });
 
 describe('journal segments', () => {
-  it('read back exactly what was written, whatever it was', () => {
-    fc.assert(
+  it('read back exactly what was written, whatever it was', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRecord), (records) => {
         expect(readSegment(encode(records))).toEqual({ records: asJson(records) });
       }),
     );
   });
 
-  it('cut anywhere yield the records before the cut', () => {
-    fc.assert(
+  it('cut anywhere yield the records before the cut', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 5 }), fc.nat(), (records, where) => {
         const whole = encode(records);
         const content = readSegment(whole.subarray(0, where % whole.length));
@@ -32,8 +32,8 @@ describe('journal segments', () => {
     );
   });
 
-  it('with any bit flipped yield the records before it and report the damage', () => {
-    fc.assert(
+  it('with any bit flipped yield the records before it and report the damage', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 5 }), fc.nat(), (records, where) => {
         const bytes = encode(records);
         const bit = where % (bytes.length * 8);
@@ -47,8 +47,8 @@ describe('journal segments', () => {
     );
   });
 
-  it('are never misread from arbitrary bytes', () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 500 }), (bytes) => readSegment(bytes).records.length === 0));
+  it('are never misread from arbitrary bytes', async () => {
+    await fc.assert(fc.property(fc.uint8Array({ maxLength: 500 }), (bytes) => readSegment(bytes).records.length === 0));
   });
 
   it('reject a line that has a valid checksum but is not a record', () => {

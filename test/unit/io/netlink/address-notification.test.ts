@@ -1,6 +1,6 @@
 /** Compares the cached address list with the kernel's, in a network namespace of this process. */
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { NetworkAddress } from '../../../../resource-agents/context.ts';
 import { applyAddressNotification } from '../../../../src/io/netlink/address-notification.ts';
@@ -24,7 +24,7 @@ const change = fc.record({
   ),
 });
 
-it('the cached address list equals the list of the kernel after any change', () => {
+it('the cached address list equals the list of the kernel after any change', async () => {
   needs(...ownNetwork);
   for (const name of ['eth0', 'eth1']) execFileSync('ip', ['link', 'add', name, 'up', 'type', 'bridge']);
   const system = libc()!;
@@ -44,7 +44,7 @@ it('the cached address list equals the list of the kernel after any change', () 
     asked++;
     expect(tables.addresses()).toEqual(kernel.value.addresses());
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 1, maxLength: 12 }), (changes) => {
       for (const device of ['eth0', 'eth1']) execFileSync('ip', ['address', 'flush', 'dev', device]);
       agrees();

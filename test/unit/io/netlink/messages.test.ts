@@ -159,8 +159,8 @@ describe('netlink messages, byte by byte', () => {
   });
 });
 
-it('never throws on arbitrary bytes', () => {
-  fc.assert(
+it('never throws on arbitrary bytes', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (input) => {
       messages.decodeMessages(input);
       messages.decodeLink(input);

@@ -81,8 +81,8 @@ it('recognises the advertiser of an IPv6 address', () => {
   expect(advertiserOf(message.subarray(0, 24), ipv6)).toEqual(new Uint8Array(6));
 });
 
-it('never throws on arbitrary bytes from the network', () => {
-  fc.assert(
+it('never throws on arbitrary bytes from the network', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       arpSenderUsing(bytes, ipv4);
       advertiserOf(bytes, ipv6);

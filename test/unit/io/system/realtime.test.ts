@@ -14,7 +14,7 @@ async function idleNode(statement = '', env = {}) {
     await (await import('node:fs/promises')).stat('/');
     console.log('ready');
     process.stdin.resume();`;
-  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
+  const child = spawn(process.execPath, ['--input-type=module', '-e', script], {
     env: { ...process.env, ...env },
   });
   onTestFinished(() => void child.kill('SIGKILL'));

@@ -28,7 +28,7 @@ const highPriority = ability(
 it('until its nice value is restored', async () => {
   needs(highPriority);
   const source = join(import.meta.dirname, '../../../../src/io/system/start-priority.ts');
-  const argv = ['--import', 'tsx', '--input-type=module', '--eval', program(source)];
+  const argv = ['--input-type=module', '--eval', program(source)];
   const { stdout } = await promisify(execFile)(process.execPath, argv);
   expect(stdout).toBe('-20 0\n0 0\n');
 });

@@ -1,7 +1,7 @@
 /**
  * Tests that `load replace` recreates what `show` prints, for generated configurations and for one from another tool.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { load } from '../../../../../src/cli/crm/configure/load.ts';
 import { ConfigureSession } from '../../../../../src/cli/crm/configure/session.ts';
@@ -127,9 +127,9 @@ const begun = [
   ...['a', 'b', 'c', 'd'].map((id) => `primitive ${id} Dummy`),
 ];
 
-it('is read back unchanged, and printed identically', () => {
+it('is read back unchanged, and printed identically', async () => {
   let taken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(lines, (drawn) => {
       const session = new ConfigureSession(emptyConfiguration());
       for (const line of [...begun, ...drawn]) taken += Number(session.run(line).error === undefined);

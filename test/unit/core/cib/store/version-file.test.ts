@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lineDifference } from '../../../../../src/core/cib/store/line-difference.ts';
 import { addPart, assemble, beginReassembly, cutPart, partBytes } from '../../../../../src/core/cib/store/parts.ts';
@@ -84,10 +84,10 @@ describe('the difference', () => {
     ]);
   });
 
-  it('equals that of a comparison of all lines, whatever the common start and end', () => {
+  it('equals that of a comparison of all lines, whatever the common start and end', async () => {
     const line = fc.constantFrom('a', 'ab', 'b', 'ba', '');
     const text = fc.array(line, { maxLength: 6 }).map((lines) => lines.join('\n'));
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (before, after) => {
         const plain = [
           ...missingIn(after, before).map((one) => `- ${one}`),

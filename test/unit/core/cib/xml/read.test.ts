@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { attributeOffset, LineIndex, lineAndColumn } from '../../../../../src/core/cib/xml/positions.ts';
 import { readXml, xmlLimits } from '../../../../../src/core/cib/xml/read.ts';
@@ -138,8 +138,8 @@ describe('any text', () => {
     '<x a="1"/>',
   );
 
-  it('is either refused with a position inside it, or survives writing and reading', () => {
-    fc.assert(
+  it('is either refused with a position inside it, or survives writing and reading', async () => {
+    await fc.assert(
       fc.property(
         fc.array(piece, { maxLength: 30 }).map((parts) => parts.join('')),
         (text) => {
@@ -159,8 +159,8 @@ describe('any text', () => {
     );
   });
 
-  it('in a value survives, except for characters that XML cannot hold', () => {
-    fc.assert(
+  it('in a value survives, except for characters that XML cannot hold', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 20 }), (value) => {
         const back = read(writeXml({ name: 'x', attributes: { a: value }, children: [] })).root.attributes['a'];
         expect(back).toBe(
@@ -171,8 +171,8 @@ describe('any text', () => {
     );
   });
 
-  it('in a comment can be written and read', () => {
-    fc.assert(
+  it('in a comment can be written and read', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.constantFrom('-', '--', '>', 'a', '\r', '\u0000'), { maxLength: 8 }).map((parts) => parts.join('')),
         (text) => {

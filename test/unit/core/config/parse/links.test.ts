@@ -1,5 +1,5 @@
 /** Tests the parsing of IPv6 and serial links, and their errors. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { linkId } from '../../../../../src/core/base/types.ts';
 import { keepaliveBytes } from '../../../../../src/core/config/check/serial-speed.ts';
@@ -73,14 +73,14 @@ describe('IPv6', () => {
     expect(parsed.configuration).toBeUndefined();
   });
 
-  test('addresses are printed in the canonical form of RFC 5952', () => {
+  test('addresses are printed in the canonical form of RFC 5952', async () => {
     const examples = { '2001:db8:0:0:1:0:0:1': '2001:db8::1:0:0:1', '::': '::', '1::': '1::', '0:1::': '0:1::' };
     for (const [text, printed] of Object.entries(examples)) expect(printIPv6(readIPv6(text)!)).toBe(printed);
     const groups = fc.array(fc.oneof(fc.constant(0), fc.integer({ min: 0, max: 0xffff })), {
       minLength: 8,
       maxLength: 8,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(groups, (some) => {
         expect(isIPv6Address(printIPv6(some))).toBe(true);
         expect(readIPv6(printIPv6(some))).toEqual(some);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { guardianMarginMs } from '../../../../../src/core/config/runtime/guardian-margin.ts';
 
@@ -16,8 +16,8 @@ describe('the guardian’s margin', () => {
     expect(guardianMarginMs(deadtimeMs)).toBe(marginMs);
   });
 
-  it('leaves a restarted daemon most of the deadtime, and never shrinks with a longer one', () => {
-    fc.assert(
+  it('leaves a restarted daemon most of the deadtime, and never shrinks with a longer one', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 10, max: 1_000_000 }), (deadtimeMs) => {
         const marginMs = guardianMarginMs(deadtimeMs);
         expect(Number.isInteger(marginMs)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { editDistance, nearestWord } from '../../../../../src/core/config/syntax/nearest.ts';
 import {
@@ -44,8 +44,8 @@ describe('time values', () => {
     expect(readTime('9'.repeat(400))).toEqual({ ok: false, reason: 'range' });
   });
 
-  test('a printed time parses to the same number of milliseconds', () => {
-    fc.assert(
+  test('a printed time parses to the same number of milliseconds', async () => {
+    await fc.assert(
       fc.property(fc.nat(maxTimeMs), (milliseconds) => {
         expect(readTime(printTime(milliseconds))).toEqual({ ok: true, value: milliseconds, isIrregular: false });
       }),
@@ -88,8 +88,8 @@ describe('nearest word', () => {
     expect(nearestWord('elephant', known)).toBeUndefined();
   });
 
-  test('distance is symmetric and zero only for equal words', () => {
-    fc.assert(
+  test('distance is symmetric and zero only for equal words', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 8 }), fc.string({ maxLength: 8 }), (left, right) => {
         expect(editDistance(left, right)).toBe(editDistance(right, left));
         expect(editDistance(left, right) === 0).toBe(left === right);

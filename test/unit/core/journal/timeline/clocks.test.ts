@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareClocks } from '../../../../../src/core/journal/timeline/clocks.ts';
 import type { Epoch, MessageTime } from '../../../../../src/core/journal/timeline/epochs.ts';
@@ -31,8 +31,8 @@ function pair(offsetUs: number, drift: number, delaysUs: readonly number[]) {
 }
 
 describe('two clocks compared by messages', () => {
-  it('differ by no more than the stated uncertainty from the true offset, for any delay and drift', () => {
-    fc.assert(
+  it('differ by no more than the stated uncertainty from the true offset, for any delay and drift', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: -1e10, max: 1e10 }),
         fc.integer({ min: -20, max: 20 }),

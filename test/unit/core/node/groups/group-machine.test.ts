@@ -2,7 +2,7 @@
  * Checks the group state machine against a simple model: the set of resources that may run, and the one operation in
  * flight.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advance, begin, type StoredSnapshot } from '../../../../../src/core/base/machine.ts';
 import {
@@ -320,7 +320,7 @@ describe('a group', () => {
     expect(group.state).toBe('offered');
   });
 
-  it('keeps order and bounds through any sequence of events', () => {
+  it('keeps order and bounds through any sequence of events', async () => {
     const event: fc.Arbitrary<GroupEvent> = fc.oneof(
       { weight: 6, arbitrary: fc.constant<GroupEvent>({ type: 'done' }) },
       { weight: 2, arbitrary: fc.constant<GroupEvent>({ type: 'failed' }) },
@@ -352,7 +352,7 @@ describe('a group', () => {
     };
     const restarts = fc.record({ from: fc.nat({ max: 3 }), optional: fc.boolean() });
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 4 }),
         fc.array(fc.oneof({ weight: 6, arbitrary: event }, { weight: 2, arbitrary: restarts }), {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BrokenInvariant } from '../../../../../src/core/base/assert.ts';
 import { groupKey, nodeName } from '../../../../../src/core/base/types.ts';
@@ -179,9 +179,9 @@ describe('a part of a group that is held here', () => {
 });
 
 describe('the owner of a group', () => {
-  it('is the same on both nodes, whatever the two files say', () => {
+  it('is the same on both nodes, whatever the two files say', async () => {
     const name = fc.constantFrom('node1', 'node2');
-    fc.assert(
+    await fc.assert(
       fc.property(name, name, (here, there) => {
         expect(effectiveOwner(here, there)).toBe(effectiveOwner(there, here));
         expect([here, there]).toContain(effectiveOwner(here, there));
@@ -193,10 +193,10 @@ describe('the owner of a group', () => {
 });
 
 describe('two nodes in contact', () => {
-  it('never both have evidence for one group from the same pair of states', () => {
+  it('never both have evidence for one group from the same pair of states', async () => {
     const owner = fc.constantFrom(node1, node2);
     const version = fc.nat(6);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.record({ ownership: fc.constantFrom(...states), owner, withdrawnAt: version, ack: version }),
         fc.record({ ownership: fc.constantFrom(...states), owner, withdrawnAt: version, ack: version }),
@@ -220,14 +220,14 @@ describe('two nodes in contact', () => {
    * Each node has a history of states, one for each version that it published, and its peer has read some version,
    * perhaps not the last. A report acknowledges at most the version that its sender has read.
    */
-  it('never both have evidence from older states either, as long as acknowledgements are true', () => {
+  it('never both have evidence from older states either, as long as acknowledgements are true', async () => {
     const history = fc.array(fc.constantFrom<OwnershipState>('stopped', 'offered', 'starting', 'startFailed'), {
       minLength: 1,
       maxLength: 8,
     });
     const owner = fc.constantFrom(node1, node2);
     let oneHadIt = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(history, history, fc.nat(7), fc.nat(7), fc.nat(7), fc.nat(7), owner, (...drawn) => {
         const [before1, before2, readBy1, readBy2, ack1, ack2, ownerOf] = drawn;
         const history1: OwnershipState[] = [...before1, 'stopped'];

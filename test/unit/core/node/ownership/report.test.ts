@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeName } from '../../../../../src/core/base/types.ts';
 import { isSameCrmReport } from '../../../../../src/core/node/ownership/crm-report.ts';
@@ -48,11 +48,11 @@ describe('a report', () => {
     ]);
   });
 
-  it('carries the number of live ping nodes, if there are any', () => {
+  it('carries the number of live ping nodes, if there are any', async () => {
     expect(encodeReport({ ...example, pings: { live: 2 } }).at(-1)).toEqual({ name: 'pbping', value: '2' });
     const fields = encodeReport({ ...example, pings: { live: 2, disputed: 1 } });
     expect(fields.at(-1)).toEqual({ name: 'pbping', value: '2 1' });
-    fc.assert(
+    await fc.assert(
       fc.property(reports, pingReports, (report, pings) => {
         expect(decodeReport({ fields: encodeReport({ ...report, pings }) })).toEqual({ ...report, pings });
       }),
@@ -64,8 +64,8 @@ describe('a report', () => {
     expect(decodeReport({ fields })).toEqual(example);
   });
 
-  it('decodes to what was encoded, among any other fields', () => {
-    fc.assert(
+  it('decodes to what was encoded, among any other fields', async () => {
+    await fc.assert(
       fc.property(reports, (report) => {
         const fields: Field[] = [
           { name: 't', value: 'status' },
@@ -140,7 +140,7 @@ describe('a malformed report', () => {
     expect(decodeReport({ fields: [head, body] })).toEqual(example);
   });
 
-  it('never throws, and every accepted report encodes to the same text again', () => {
+  it('never throws, and every accepted report encodes to the same text again', async () => {
     const headWords = fc.array(fc.constantFrom('0', '1', '007', '99', 'm', 'j', 'f', 'ffff', '', '-', '1e5'), {
       maxLength: 6,
     });
@@ -152,7 +152,7 @@ describe('a malformed report', () => {
     const part = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('r.node1:vip', 'o*n:k', 'r.', ':', '.', 'x*'));
     const body = fc.array(part, { maxLength: 6 }).chain((parts) => fc.constantFrom(parts.join(' '), parts.join('')));
     let believed = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(head, body, (head, body) => {
         const report = decode(head, body);
         if (report === undefined) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { infinity } from '../../../../../src/core/cib/values.ts';
 import {
@@ -12,9 +12,9 @@ import { addNodeScores, isEligible } from '../../../../../src/core/scheduler/pla
 const score = fc.constantFrom(0, 1, -1, 100, -100, 600_000, -600_000, 999_999, -999_999, infinity, -infinity);
 const scores = fc.array(score, { minLength: 2, maxLength: 2 });
 
-it('gives the result of adding the scores one by one, whenever it gives one', () => {
+it('gives the result of adding the scores one by one, whenever it gives one', async () => {
   let answers = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(scores, fc.array(scores, { minLength: 1, maxLength: 6 }), (start, added) => {
       const series = added.map(seriesOf).reduce((first, second) => concatenated(first, second));
       const totals = [start];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Action, Dependency, Resolution } from '../../../../../src/core/scheduler/model.ts';
 import { resolveActions } from '../../../../../src/core/scheduler/transition/resolve.ts';
@@ -32,7 +32,7 @@ const problems: fc.Arbitrary<Problem> = fc
 /** A reference implementation, which applies all dependencies repeatedly until nothing changes. */
 function resolveNaively({ steps, needs: dependencies }: Problem): Map<Action, { needed: boolean; barred: boolean }> {
   const found = new Map(steps.map((step) => [step, { needed: step.required, barred: step.impossible !== undefined }]));
-  for (let before = ''; before !== JSON.stringify([...found.values()]); ) {
+  for (let before = ''; before !== JSON.stringify([...found.values()]);) {
     before = JSON.stringify([...found.values()]);
     for (const { action: step, others, kind } of dependencies) {
       const own = found.get(step) as { needed: boolean; barred: boolean };
@@ -48,8 +48,8 @@ function resolveNaively({ steps, needs: dependencies }: Problem): Map<Action, { 
   return found;
 }
 
-test('agrees with applying all dependencies until nothing changes', () => {
-  fc.assert(
+test('agrees with applying all dependencies until nothing changes', async () => {
+  await fc.assert(
     fc.property(problems, (problem) => {
       const resolutions = resolveActions(problem.steps, problem.needs);
       for (const [step, { needed, barred }] of resolveNaively(problem)) {
@@ -62,8 +62,8 @@ test('agrees with applying all dependencies until nothing changes', () => {
   );
 });
 
-test('the order of actions and dependencies changes neither an outcome nor its cause', () => {
-  fc.assert(
+test('the order of actions and dependencies changes neither an outcome nor its cause', async () => {
+  await fc.assert(
     fc.property(
       problems.chain((problem) =>
         fc.record({

@@ -2,7 +2,7 @@
  * Tests encrypted packets against bytes from an independent implementation, and checks that they leak nothing and never
  * repeat a nonce.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Authentication } from '../../../../../src/core/config/configuration.ts';
 import { encodePacket, openPacket } from '../../../../../src/core/transport/auth/packet.ts';
@@ -79,14 +79,14 @@ describe.each(methods)('%s', (method) => {
     expect(classic.ok && codeOf(classic.value, authentication)).toBe('bad-mac');
   });
 
-  it('opens no packet of which one byte was changed, cut off or added', () => {
+  it('opens no packet of which one byte was changed, cut off or added', async () => {
     const original = [...packetOf(method)];
     const change = fc.record({
       kind: fc.constantFrom('flip', 'cut', 'insert'),
       at: fc.nat(original.length - 1),
       value: fc.integer({ min: 1, max: 255 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(change, ({ kind, at, value }) => {
         const [before, old, after] = [original.slice(0, at), original[at]!, original.slice(at + 1)];
         const changed =

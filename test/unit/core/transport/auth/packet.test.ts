@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crcOf, type Hashes } from '../../../../../src/core/transport/auth/mac.ts';
 import { encodePacket, openPacket, type PacketFormat } from '../../../../../src/core/transport/auth/packet.ts';
@@ -44,8 +44,8 @@ const anyField: fc.Arbitrary<Field> = fc.record({
 const anyMessage = fc.array(anyField, { minLength: 1, maxLength: 30 }).map((fields): Message => ({ fields }));
 
 describe('encoding and opening packets', () => {
-  it('returns the same fields for every method and format', () => {
-    fc.assert(
+  it('returns the same fields for every method and format', async () => {
+    await fc.assert(
       fc.property(anyMessage, fc.constantFrom(...methods), fc.constantFrom(...formats), (message, method, format) => {
         const opened = openPacket(seal(message, format, method), keys(method), hashes);
         expect(opened.ok).toBe(true);
@@ -170,10 +170,10 @@ describe('opening invalid packets', () => {
     expect(codeOf(packet(`(2)t=status\nauth=1 ${struct}\n`))).toBe('malformed');
   });
 
-  it('never throws on arbitrary bytes', () => {
+  it('never throws on arbitrary bytes', async () => {
     const marks = ['###\n', '%%%\n', '>>>\n', '<<<\n', '42:1 ', 'auth=1 ', '11:(0)t=status,', ','].map(text);
     const soup = fc.array(fc.oneof(fc.constantFrom(...marks), fc.uint8Array({ maxLength: 40 })), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(soup, (parts) => {
         const bytes = new Uint8Array(parts.flatMap((part) => [...part]));
         expect(openPacket(bytes, keys('sha1'), hashes).ok).toBe(false);
@@ -183,14 +183,14 @@ describe('opening invalid packets', () => {
     );
   });
 
-  it('opens no packet of which one byte was changed, cut off or added', () => {
+  it('opens no packet of which one byte was changed, cut off or added', async () => {
     const change = fc.record({
       sample: fc.constantFrom(...samples),
       kind: fc.constantFrom('flip', 'cut', 'insert'),
       position: fc.nat(),
       value: fc.integer({ min: 1, max: 255 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(change, ({ sample, kind, position, value }) => {
         const at = position % sample.bytes.length;
         const before = [...sample.bytes.subarray(0, at)];

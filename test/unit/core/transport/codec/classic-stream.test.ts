@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   abandonClassicStream,
@@ -52,12 +52,12 @@ describe('messages that scripts write to the FIFO', () => {
     expect(readClassicStream(stream, bytesOf(hello))).toEqual([helloItem]);
   });
 
-  it('never throw or pile up on arbitrary input, and resynchronize at the next start delimiter', () => {
+  it('never throw or pile up on arbitrary input, and resynchronize at the next start delimiter', async () => {
     const noise = fc.oneof(
       fc.uint8Array({ maxLength: 300 }),
       fc.constantFrom('>>>\n', '<<<\n', 't=x\n', '\n', '>>>', 'a', hello).map(bytesOf),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(noise, { maxLength: 40 }), (chunks) => {
         const stream = createClassicStream();
         for (const chunk of chunks) readClassicStream(stream, chunk);

@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deflateSync, inflateSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bunzip2 } from '../../../../../src/core/transport/codec/bunzip2.ts';
 import { encodeClassic } from '../../../../../src/core/transport/codec/classic.ts';
@@ -63,10 +63,10 @@ describe('bzip2', () => {
     expect(bunzip2(input.subarray(0, -1), 262_144)).toBeUndefined();
   });
 
-  it('never throws and never exceeds its limit, whatever bytes it gets', () => {
+  it('never throws and never exceeds its limit, whatever bytes it gets', async () => {
     const samples = bzip2Samples.map(([, compressed]) => Buffer.from(compressed, 'base64'));
     const change = fc.record({ at: fc.nat(), bit: fc.integer({ min: 0, max: 7 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(),
         fc.array(change, { minLength: 1, maxLength: 4 }),

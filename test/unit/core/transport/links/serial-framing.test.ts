@@ -1,6 +1,6 @@
 /** Tests serial input that arrives in pieces, with noise, or with missing frame ends. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { linkId } from '../../../../../src/core/base/types.ts';
 import { openPacket } from '../../../../../src/core/transport/auth/packet.ts';
@@ -22,9 +22,9 @@ it.each([
   ['values that look like marks', '>>>\na=>>>\nb=<<<\n<<<\n', ['>>>\na=>>>\nb=<<<\n<<<\n']],
 ])('%s', (_name, line, frames) => expect(read(line)).toEqual(frames));
 
-it('gives the same frames however the bytes come in', () => {
+it('gives the same frames however the bytes come in', async () => {
   const line = bytesOf('noise\n>>>\na=1\nlong=value\n<<<\nmore\n>>>\nb=2\n<<<\n>>>\n');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: line.length })), (cuts) => {
       const reader = createSerialReader();
       const places = [0, ...cuts.sort((left, right) => left - right), line.length];

@@ -1,5 +1,5 @@
 /** Tests L4 (link redundancy): while one link works, the loss of another is reported and moves nothing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { transportView } from '../../../../../src/core/transport/machine.ts';
@@ -9,9 +9,9 @@ import { linkA, linkB, ms, Pair } from '../harness.ts';
 const names = ['node1', 'node2'] as const;
 
 describe('an ordinary start', () => {
-  it('logs no rejected packets, however far one link lags behind the other', () => {
+  it('logs no rejected packets, however far one link lags behind the other', async () => {
     const delays = fc.array(fc.integer({ min: 50, max: 20_000 }), { minLength: 7, maxLength: 7 });
-    fc.assert(
+    await fc.assert(
       fc.property(delays, fc.integer({ min: 0, max: 400 }), (delaysUs, laterMs) => {
         const pair = new Pair({ links: [linkA, linkB] });
         let context = 0;
@@ -35,7 +35,7 @@ describe('an ordinary start', () => {
 });
 
 describe('while one link works', () => {
-  it('the other may come and go, in each direction for itself, and the peer is heard throughout', () => {
+  it('the other may come and go, in each direction for itself, and the peer is heard throughout', async () => {
     const outages = fc.array(
       fc.record({ node1: fc.boolean(), node2: fc.boolean(), durationMs: fc.integer({ min: 10, max: 900 }) }),
       {
@@ -43,7 +43,7 @@ describe('while one link works', () => {
         maxLength: 8,
       },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(outages, fc.constantFrom(linkA, linkB), (phases, broken) => {
         const pair = new Pair({ links: [linkA, linkB] }).start('node1', 'node2').run(ms(500));
         phases.forEach((phase, index) => {

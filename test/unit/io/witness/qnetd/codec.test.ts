@@ -1,5 +1,5 @@
 /** Tests the qnetd codec with bytes from a real server, and with random input. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decode, encode, messageBytesMax, type ServerMessage } from '../../../../../src/io/witness/qnetd/codec.ts';
 
@@ -27,8 +27,8 @@ describe('decoding', () => {
     expect(decode(hex(reply))?.messages).toEqual([{ type: 'initReply', error: 17, sequence: 1 }]);
   });
 
-  it('gives the same messages however the stream is cut, and skips unknown options', () => {
-    fc.assert(
+  it('gives the same messages however the stream is cut, and skips unknown options', async () => {
+    await fc.assert(
       fc.property(fc.array(voteInfo), fc.integer({ min: 1, max: 200 }), (sent, size) => {
         const stream = Buffer.concat(sent.map(({ bytes }) => bytes));
         const received: ServerMessage[] = [];
@@ -45,8 +45,8 @@ describe('decoding', () => {
     );
   });
 
-  it('never throws on a damaged message, and never waits for more than the limit', () => {
-    fc.assert(
+  it('never throws on a damaged message, and never waits for more than the limit', async () => {
+    await fc.assert(
       fc.property(voteInfo, fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 }), ({ bytes }, changes) => {
         const damaged = Buffer.from(bytes);
         for (const [index, value] of changes) damaged[index % damaged.length] = value;
@@ -86,8 +86,8 @@ describe('encoding', () => {
     expect(encode(init, 7)).toEqual(frame(3, body.join('')));
   });
 
-  it('writes lists from which the sequence number and the ring ID can be read again', () => {
-    fc.assert(
+  it('writes lists from which the sequence number and the ring ID can be read again', async () => {
+    await fc.assert(
       fc.property(u32, ring, fc.array(u32), (sequence, ringId, nodeIds) => {
         const decoded = decode(encode({ type: 'membership', nodeIds, ring: ringId }, sequence));
         expect(decoded).toEqual({ messages: [{ type: 'unknown', sequence, ring: ringId }], rest: Buffer.alloc(0) });

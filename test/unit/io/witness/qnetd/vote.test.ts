@@ -5,7 +5,7 @@
  * with real timeouts expect only what holds after a stall of any length.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import type { WitnessRequest } from '../../../../../src/core/lease/witness-request.ts';
 import { Connection } from '../../../../../src/io/witness/qnetd/connection.ts';
@@ -221,7 +221,7 @@ describe("qnetd's vote", () => {
     const endMs = performance.now() + seconds * 1000;
     /** The requests that were answered with `self`, and the periods in which the node claims to have had the vote. */
     const run = async (node: Witness, seed: number): Promise<{ confirmations: number[][]; tenures: number[][] }> => {
-      const requests = fc.sample(
+      const requests = await fc.sample(
         fc.oneof({ weight: 12, arbitrary: fc.constant('claim') }, fc.constantFrom('release', 'check')),
         { seed, numRuns: 1000 },
       );

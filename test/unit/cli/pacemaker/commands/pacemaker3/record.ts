@@ -2,7 +2,7 @@
  * Records answers.txt from Pacemaker 3's commands, which need no running cluster. If the file has new command lines
  * without an answer, it records only those, and otherwise all.
  *
- * Run `npx tsx test/unit/cli/pacemaker/commands/pacemaker3/record.ts [PREFIX...]`. A prefix such as
+ * Run `node test/unit/cli/pacemaker/commands/pacemaker3/record.ts [PREFIX...]`. A prefix such as
  * `chroot ROOT` reaches another system, which must share the temporary directory.
  */
 import { spawnSync } from 'node:child_process';
