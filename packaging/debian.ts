@@ -38,12 +38,9 @@ function setMaintainer(controlFile: string): string {
 }
 
 /** Returns the paths of the packages. dpkg-buildpackage writes them next to the source folder. */
-export function buildDebianPackages(
-  { source }: Staging,
-  options: readonly string[] = [],
-  errors: 'inherit' | 'pipe' = 'inherit',
-): [main: string, crm: string] {
-  run('dpkg-buildpackage', ['-b', '-us', '-uc', ...options], source, errors);
+export function buildDebianPackages({ source }: Staging, architecture: string): [main: string, crm: string] {
+  const options = ['--no-check-builddeps', '--no-pre-clean', '--host-arch', architecture];
+  run('dpkg-buildpackage', ['-b', '-us', '-uc', ...options], source, 'pipe');
   const fileOf = (name: string): string => {
     const file = readdirSync(dirname(source)).find((entry) => entry.startsWith(`${name}_`) && entry.endsWith('.deb'));
     if (file === undefined) throw new Error(`dpkg-buildpackage did not produce the package ${name}`);

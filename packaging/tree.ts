@@ -11,8 +11,6 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { allocatorEnvironment } from '../src/io/system/process-environment.ts';
-import { realtimeFlagsOf } from '../src/io/system/replace-process.ts';
 import type { BundledLicenses } from './copyright.ts';
 import {
   crmPathOf,
@@ -39,12 +37,10 @@ export interface Staging extends Manifest {
   readonly crmTree: string;
   readonly product: string;
   readonly documentation: string;
-  /** The path of Node.js on the nodes. */
-  readonly node: string;
 }
 
-/** `arch` is a value of `process.arch`, and `node` is the path of Node.js on the nodes. */
-export function stage(archive: string, work: string, arch: string, node: string): Staging {
+/** `arch` is a value of `process.arch`. */
+export function stage(archive: string, work: string, arch: string): Staging {
   const source = join(work, 'source');
   const tree = join(source, 'tree');
   const product = join(tree, productFolder);
@@ -60,10 +56,9 @@ export function stage(archive: string, work: string, arch: string, node: string)
     crmTree: join(source, 'crm-tree'),
     product,
     documentation,
-    node,
   };
   arrangeProduct(staging, arch);
-  addPrograms(staging, node);
+  addPrograms(staging);
   addCompletion(staging);
   addCrmCommands(staging);
   return staging;
@@ -93,12 +88,14 @@ function arrangeProduct({ tree, product, documentation }: Staging, arch: string)
 export const anyNode: string = '#!/usr/bin/env node';
 
 /** Every file of dist/bin with a `#!` line stays executable, because scripts and links use the paths of earlier releases. */
-export function addPrograms({ bin, tree, product }: Pick<Staging, 'bin' | 'tree' | 'product'>, node: string): void {
+export function addPrograms({ bin, tree, product }: Pick<Staging, 'bin' | 'tree' | 'product'>): void {
   for (const program of readdirSync(join(product, 'dist/bin')).map((name) => join(product, 'dist/bin', name))) {
     const text = readFileSync(program, 'utf8');
     if (!text.startsWith(anyNode)) continue;
-    // Use the Node.js of the package, whatever is first in the user's PATH.
-    writeFileSync(program, `#!${node}${text.slice(anyNode.length)}`);
+    // Use the Node.js of the package, whatever is first in the user's PATH. The version check goes, because during an
+    // upgrade from the system's Node.js, running processes still start these programs with that one.
+    const code = /\b(import|require)\('\.\/[\w-]+\.main\.c?js'\);/.exec(text)?.[0];
+    writeFileSync(program, `#!${privateNode}${code === undefined ? text.slice(anyNode.length) : `\n${code}\n`}`);
     chmodSync(program, 0o755);
   }
   for (const [name, path] of Object.entries(bin)) {
@@ -173,27 +170,13 @@ export function libraryLicenses({ product }: Staging): BundledLicenses[] {
 }
 
 /** Returns the text of each systemd service by its name. */
-export function unitsOf({ product, node }: Pick<Staging, 'product' | 'node'>): Record<string, string> {
-  const heartbeat = unitFor(product, 'heartbeat', '/usr/sbin/heartbeat');
+export function unitsOf({ product }: Staging): Record<string, string> {
   return {
-    heartbeat: node === privateNode ? heartbeat : withDaemonFlags(heartbeat, node),
+    heartbeat: unitFor(product, 'heartbeat', '/usr/sbin/heartbeat'),
     'pairbeat-serve': unitFor(product, 'pairbeat-serve', '/usr/bin/pairbeat'),
     'pairbeat-web': unitFor(product, 'pairbeat-web', '/usr/bin/pairbeat'),
     'pairbeat-sbd': readFileSync(join(product, 'systemd/pairbeat-sbd.service'), 'utf8'),
   };
-}
-
-/**
- * Debian's Node.js 20 is slow to start, so the unit spares the daemon its second start. A newer Node.js accepts these
- * flags too, and the daemon then executes it again with the missing ones.
- */
-function withDaemonFlags(unit: string, node: string): string {
-  const lines = [
-    'SyslogIdentifier=heartbeat',
-    ...Object.entries(allocatorEnvironment).map(([name, value]) => `Environment=${name}=${value}`),
-    `ExecStart=${node} ${realtimeFlagsOf('20').join(' ')} `,
-  ];
-  return unit.replace(/^ExecStart=/m, lines.join('\n'));
 }
 
 function unitFor(product: string, unit: string, program: string): string {

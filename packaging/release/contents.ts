@@ -28,7 +28,7 @@ const separator: string = `\n${'-'.repeat(80)}\n\n`;
 
 export function stageRelease(archive: string, work: string, runtime: Runtime, ofRuntime: Licenses): Release {
   const arch = runtime.architecture.node;
-  const staging = stage(archive, work, arch, privateNode);
+  const staging = stage(archive, work, arch);
   const { product } = staging;
   const koffi = join(product, `dist/native/@koromix/koffi-linux-${arch}/linux_${arch}/koffi.node`);
   if (!existsSync(koffi))

@@ -6,11 +6,23 @@ export interface Elf {
   readonly needs: ReadonlyMap<string, readonly string[]>;
   /** The folders that the loader searches, and the position of that entry's tag in the file. */
   readonly searchPath: { readonly folders: readonly string[]; readonly tagOffset: number } | undefined;
+  /** The room for a search path: the entry that only debuggers read, and the name of a weak symbol that nothing defines. */
+  readonly spare: { readonly entryOffset: number; readonly stringsOffset: number; readonly name: number } | undefined;
 }
 
 const magic: Buffer = Buffer.from('\x7fELF\x02\x01', 'latin1');
 const segmentTypes = { load: 1, dynamic: 2 } as const;
-const tags = { needed: 1, strings: 5, rpath: 15, runpath: 29, versions: 0x6ffffffe } as const;
+const tags = {
+  needed: 1,
+  strings: 5,
+  stringsSize: 10,
+  rpath: 15,
+  debug: 21,
+  runpath: 29,
+  versions: 0x6ffffffe,
+} as const;
+
+const spareName: string = '_ITM_deregisterTMCloneTable\0';
 
 /** Returns undefined for any other file, and for a truncated one. */
 export function readElf(bytes: Buffer): Elf | undefined {
@@ -23,9 +35,14 @@ export function readElf(bytes: Buffer): Elf | undefined {
   }
 }
 
-/** Turns a RUNPATH into an RPATH, which the loader also uses for the libraries that other libraries need. */
-export function inheritSearchPath(bytes: Buffer, { searchPath }: Elf): void {
+/** Gives a program an RPATH. Unlike a RUNPATH, the loader also uses that for the libraries that other libraries need. */
+export function searchOwnLibraries(bytes: Buffer, { searchPath, spare }: Elf): void {
   if (searchPath !== undefined) bytes.writeUInt32LE(tags.rpath, searchPath.tagOffset);
+  else if (spare !== undefined) {
+    bytes.write('$ORIGIN/../lib\0', spare.stringsOffset + spare.name, 'latin1');
+    bytes.writeUInt32LE(tags.rpath, spare.entryOffset);
+    bytes.writeUInt32LE(spare.name, spare.entryOffset + 8);
+  }
 }
 
 function parse(bytes: Buffer): Elf | undefined {
@@ -63,5 +80,9 @@ function parse(bytes: Buffer): Elf | undefined {
   }
   const path = entries.find(({ tag }) => tag === tags.runpath) ?? entries.find(({ tag }) => tag === tags.rpath);
   const searchPath = path && { folders: text(path.value).split(':'), tagOffset: path.at };
-  return { machine: bytes.readUInt16LE(18), needs, searchPath };
+  const stringsSize = entries.find(({ tag }) => tag === tags.stringsSize)?.value ?? 0;
+  const name = bytes.subarray(strings, strings + stringsSize).indexOf(spareName);
+  const debug = path === undefined && name >= 0 ? entries.find(({ tag }) => tag === tags.debug) : undefined;
+  const spare = debug && { entryOffset: debug.at, stringsOffset: strings, name };
+  return { machine: bytes.readUInt16LE(18), needs, searchPath, spare };
 }

@@ -1,4 +1,4 @@
-/** Collects the licences of a runtime and of every library that is copied with it. A missing licence stops the build. */
+/** Collects the licences of a runtime and of every library that is copied with it. A library without one stops the build. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { BuildError, filesBelow } from '../tools.ts';
@@ -66,8 +66,14 @@ function ofFolders({ prefix, version, libraries, modules }: Runtime): Licenses {
     licenses.set(name, textOf(file));
   };
   const copyrightOf = (name: string): string => join(documents, name, 'copyright');
-  add(`Node.js ${version}`, [join(prefix, 'LICENSE'), copyrightOf('nodejs'), join(documents, 'node/LICENSE')]);
-  for (const name of libraries.keys()) add(name, packages.filter((owner) => isPackageOf(name, owner)).map(copyrightOf));
+  const own = [join(prefix, 'LICENSE'), copyrightOf('nodejs'), join(documents, 'node/LICENSE')].find(existsSync);
+  // An official build that was installed into /usr/local has often lost that file.
+  const address = `https://github.com/nodejs/node/blob/v${version}/LICENSE`;
+  licenses.set(`Node.js ${version}`, own === undefined ? `The licence is at ${address}` : textOf(own));
+  for (const name of libraries.keys()) {
+    const ofMachine = name in compilerLibraries ? [`/usr/share/doc/${compilerLibraries[name]}/copyright`] : [];
+    add(name, [...packages.filter((owner) => isPackageOf(name, owner)).map(copyrightOf), ...ofMachine]);
+  }
   for (const path of modules.keys()) {
     const name = `node-${path.split('/')[4]?.replace(/^acorn-.*/, 'acorn')}`;
     add(name, [copyrightOf(name)]);

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { privateNode } from '../layout.ts';
 import { BuildError, write } from '../tools.ts';
-import { inheritSearchPath } from './elf.ts';
+import { searchOwnLibraries } from './elf.ts';
 import type { Binary, Runtime } from './runtime.ts';
 
 const runtimeFolder: string = join(privateNode, '../..');
@@ -17,7 +17,7 @@ export function copyRuntime(runtime: Runtime, tree: string): void {
     paths.push([path, runtimeFolder.padEnd(path.length - name.length, '/') + name]);
   }
   const program = relocated(runtime.program, paths);
-  inheritSearchPath(program, runtime.program.elf);
+  if (runtime.libraries.size > 0) searchOwnLibraries(program, runtime.program.elf);
   write(join(tree, privateNode), program, 0o755);
   for (const [name, library] of runtime.libraries)
     write(join(tree, runtimeFolder, 'lib', name), relocated(library, paths), 0o755);

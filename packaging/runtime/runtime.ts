@@ -68,7 +68,7 @@ export function readRuntime(path: string, oldestVersion: string): Runtime {
     throw new BuildError(
       `${file} is Node.js ${version}, which is too old. With --node DIR, name ${oldestVersion} or newer.`,
     );
-  if (libraries.size > 0 && !findsOwnLibraries(program))
+  if (libraries.size > 0 && !findsOwnLibraries(program) && program.elf.spare === undefined)
     throw new BuildError(`${file} finds its libraries only in the system's folders, so it cannot be moved. ${advice}`);
   return { version, architecture, prefix, program, libraries, modules: modulesOf(text, prefix) };
 }
@@ -102,8 +102,11 @@ function librariesOf(program: Binary, prefix: string, { kernel }: Architecture):
   const visit = (user: Binary): void => {
     for (const name of user.elf.needs.keys()) {
       if (ofGlibc.test(name) || found.has(name)) continue;
-      const file = folders.map((folder) => join(prefix, folder, name)).find(isFile);
-      if (name in compilerLibraries && (file === undefined || !findsOwnLibraries(program))) continue;
+      // A minimal system has the compiler's other libraries, but "dpkg -i" could not install this one.
+      const isAdded = name === 'libatomic.so.1' && program.elf.spare !== undefined;
+      const places = isAdded ? [`/usr/lib/${kernel}-linux-gnu`] : folders.map((folder) => join(prefix, folder));
+      const file = places.map((folder) => join(folder, name)).find(isFile);
+      if (name in compilerLibraries && (file === undefined || !(isAdded || findsOwnLibraries(program)))) continue;
       if (file === undefined) throw missing(name, prefix);
       const library = readBinary(file);
       if (library.elf.machine !== program.elf.machine)

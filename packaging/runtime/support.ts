@@ -2,12 +2,6 @@
 
 /** The last month of each release line, from the schedule of Node.js. */
 const lastMonths: Readonly<Record<number, string>> = {
-  20: '2026-04',
-  21: '2024-05',
-  22: '2027-04',
-  23: '2025-05',
-  24: '2028-04',
-  25: '2026-05',
   26: '2029-04',
 };
 

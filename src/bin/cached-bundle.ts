@@ -66,17 +66,14 @@ function compiledOf(path: string, label: Buffer): Buffer | undefined {
 }
 
 /**
- * Sets V8 flags for one run of the scheduler. They depend on the version, because V8 reports unknown flags on standard
- * error. Other commands are faster without them: after any change of flags, V8 rejects the cached code of Node's own
- * modules.
+ * Sets V8 flags for one run of the scheduler. Other commands are faster without them: after any change of flags, V8
+ * rejects the cached code of Node's own modules.
  */
 function tuneForOneRun(): void {
   const { setFlagsFromString } = process.getBuiltinModule('node:v8');
   // No function runs more than a few thousand times, so optimizing it would cost more than it saves.
-  const late = process.versions.node.startsWith('20.')
-    ? ['--interrupt-budget=2000000']
-    : ['--invocation-count-for-maglev=100000', '--invocation-count-for-turbofan=100000'];
-  for (const flag of late) setFlagsFromString(flag);
+  setFlagsFromString('--invocation-count-for-maglev=100000');
+  setFlagsFromString('--invocation-count-for-turbofan=100000');
   // With such a small heap, growing it costs more than collecting it, and so does starting helper threads.
   setFlagsFromString('--semi-space-growth-factor=1');
   setFlagsFromString('--no-parallel-scavenge');

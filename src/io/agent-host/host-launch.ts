@@ -12,7 +12,6 @@ import { connect, type Socket } from 'node:net';
 import { jsonParser } from '../../core/base/json.ts';
 import { appendingFlags, readPlainFile } from '../files/plain-file.ts';
 import { isStillRunning, type ProcessIdentity, signal } from '../process/process-identity.ts';
-import { noOptimizerFlags } from '../system/compiler-flags.ts';
 import { credentialsOf } from '../system/peer-credentials.ts';
 import { childEnvironment } from '../system/process-environment.ts';
 import { productFile } from '../system/product-files.ts';
@@ -25,7 +24,8 @@ import { type HostFiles, hostFiles } from './host-files.ts';
  */
 const nodeFlags = [
   '--single-threaded',
-  ...noOptimizerFlags(),
+  '--no-opt',
+  '--no-maglev',
   '--max-semi-space-size=1',
   '--no-flush-bytecode',
   '--optimize-for-size',
@@ -39,9 +39,7 @@ const nodeFlags = [
   '--no-warnings',
 ];
 
-/**
- * The built program is used even when the daemon runs from source, as in tests, because Node 20 cannot run TypeScript.
- */
+/** The built program is used even when the daemon runs from source, as in tests, because it starts faster. */
 export const builtHostEntry = productFile('dist/bin/agent-host.js');
 
 /** Returns the process ID. `ended` is called when the process cannot be started or has ended. */

@@ -6,7 +6,6 @@
  * for a CPU, and it misses its keepalive while it waits for one. The flags also turn off the optimizing compiler,
  * which would block the main thread for up to 17 ms per function (docs/internals/real-time.md).
  */
-import { noOptimizerFlags } from './compiler-flags.ts';
 import { installedNode } from './installed-node.ts';
 import { loadKoffi } from './koffi.ts';
 import { allocatorEnvironment } from './process-environment.ts';
@@ -16,9 +15,10 @@ import { allocatorEnvironment } from './process-environment.ts';
  * may come only once a year. The memory reducer is off, because its repeated collections would be most of an idle
  * node's CPU use. Instead the heap may grow by only a quarter between two collections, and not to four times its size.
  */
-export const realtimeFlagsOf = (nodeVersion: string): readonly string[] => [
+export const realtimeNodeFlags: readonly string[] = [
   '--single-threaded',
-  ...noOptimizerFlags(nodeVersion),
+  '--no-opt',
+  '--no-maglev',
   '--no-flush-bytecode',
   '--no-memory-reducer',
   '--max-semi-space-size=1',
@@ -27,7 +27,6 @@ export const realtimeFlagsOf = (nodeVersion: string): readonly string[] => [
   // This lets `heap.ts` start a garbage collection at a moment of its own choice.
   '--expose-gc',
 ];
-export const realtimeNodeFlags: readonly string[] = realtimeFlagsOf(process.versions.node);
 
 /** F_SETFD of fcntl(2). */
 const setDescriptorFlags = 2;

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { cache, createOnce } from './cache.ts';
 import { script } from './commands.ts';
 
-/** Debian 13 has its Node.js. Debian 12 has none, so it needs a package with a private runtime. */
+/** Debian 13 has its Node.js, for the tests' services and the packages of earlier releases. Debian 12 has none. */
 export type System = 'debian12' | 'debian13';
 
 const basePackages: readonly string[] = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'procps'];

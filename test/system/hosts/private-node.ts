@@ -8,7 +8,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { noOptimizerFlags } from '../../../src/io/system/compiler-flags.ts';
+import { realtimeNodeFlags } from '../../../src/io/system/replace-process.ts';
 import { programPaths } from '../../support/program-paths.ts';
 import { projectRoot } from '../../support/project-root.ts';
 import { exitCode } from '../../support/results.ts';
@@ -51,11 +51,10 @@ location prefer service 100: node1
 commit
 `;
 
-/** Returns a conda environment with another major version than the running one. */
+/** Returns a conda environment with another version than the running one. */
 function otherNode(): string {
-  const major = process.version.startsWith('v24.') ? 22 : 24;
-  const target = join(cache, `node-${major}`);
-  const create = ['create', '-y', '-c', 'conda-forge', `nodejs=${major}`, '-p'];
+  const target = join(cache, `node-beside-${process.versions.node}`);
+  const create = ['create', '-y', '-c', 'conda-forge', `nodejs>=26,!=${process.versions.node}`, '-p'];
   if (!existsSync(target))
     createOnce(target, (folder) => execFileSync('micromamba', [...create, join(folder, 'environment')]));
   return join(target, 'environment');
@@ -72,7 +71,8 @@ const other: string = releaseIn('PAIRBEAT_TEST_OTHER_RELEASE', (folder) => [
   packBuild(folder),
 ])[format];
 const nodeOf = (file: string): string => /\.node(\d+\.\d+\.\d+)/.exec(basename(file))?.[1] ?? '';
-const [older, newer] = nodeOf(own) < nodeOf(other) ? [own, other] : [other, own];
+const [older, newer] =
+  nodeOf(own).localeCompare(nodeOf(other), 'en', { numeric: true }) < 0 ? [own, other] : [other, own];
 
 async function install(site: Site, host: Host, file: string): Promise<void> {
   const shared = site.share(file);
@@ -95,7 +95,7 @@ async function expectDaemonOn(host: Host, version: string): Promise<void> {
   const pid = (await host.must(['systemctl', 'show', '--value', '-p', 'MainPID', 'heartbeat'])).trim();
   assert.equal(await host.must(['readlink', `/proc/${pid}/exe`]), `${privateNode}\n`);
   const argv = (await host.must(['cat', `/proc/${pid}/cmdline`])).split('\0');
-  for (const flag of noOptimizerFlags(version)) assert.ok(argv.includes(flag), argv.join(' '));
+  for (const flag of realtimeNodeFlags) assert.ok(argv.includes(flag), argv.join(' '));
 }
 
 async function awaitMonitors(host: Host): Promise<void> {

@@ -67,8 +67,6 @@ async function provideThePrerequisites(site: Site): Promise<void> {
   await site.both(async (host) => {
     await host.must(['cp', ...shared, '/root/']);
     await host.must(['find', '/etc/apt', '(', '-name', '*.list', '-o', '-name', '*.sources', ')', '-delete']);
-    // Unlike the package of a release, that of `npm run deb` does not put `crm` on the path.
-    host.write('/etc/profile.d/crm.sh', 'PATH=$PATH:/usr/lib/pairbeat/bin\n');
     host.write(
       '/usr/sbin/fence_ipmilan',
       readFileSync(join(projectRoot, 'test/system/manual/fence_ipmilan'), 'utf8'),

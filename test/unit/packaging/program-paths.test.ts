@@ -9,7 +9,7 @@ import { programPaths } from '../../support/program-paths.ts';
 import { projectRoot } from '../../support/project-root.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
-it.each(['/usr/bin/node', privateNode])('every program path of an earlier release runs on %s', (node) => {
+it('every program path of an earlier release runs on the private Node.js, without a check of its version', () => {
   const tree = temporaryDirectory();
   const product = join(tree, productFolder);
   for (const folder of ['dist/bin', 'dist/commands'])
@@ -18,11 +18,12 @@ it.each(['/usr/bin/node', privateNode])('every program path of an earlier releas
       filter: (path) => !path.endsWith('.map'),
     });
   const { bin } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'));
-  addPrograms({ bin, tree, product }, node);
-  if (node === privateNode) usePrivateNode(product);
+  addPrograms({ bin, tree, product });
+  usePrivateNode(product);
   const runs = (file: string): boolean =>
     (statSync(file).mode & 0o555) === 0o555 &&
-    [`#!${node}`, '#!/bin/sh'].includes(readFileSync(file, 'utf8').split('\n', 1)[0]!);
+    [`#!${privateNode}`, '#!/bin/sh'].includes(readFileSync(file, 'utf8').split('\n', 1)[0]!);
   expect(programPaths).toContain('/usr/lib/pairbeat/dist/bin/pairbeat.js');
   expect(programPaths.filter((path) => !runs(join(tree, path)))).toEqual([]);
+  expect(readFileSync(join(product, 'dist/bin/crm.js'), 'utf8')).toBe(`#!${privateNode}\nimport('./crm.main.js');\n`);
 });

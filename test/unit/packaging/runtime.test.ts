@@ -1,4 +1,5 @@
 /** Reads and copies small ELF files that are arranged like the three kinds of Node.js installation. */
+import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -76,6 +77,18 @@ it("an official build is copied unchanged, and uses the system's libstdc++", () 
   expect(systemNeeds(runtime, [])).toEqual({ glibc: '2.28', libraries: ['libstdc++.so.6'] });
   expect([...runtimeLicenses(runtime)]).toEqual([['Node.js 22.3.0', 'terms']]);
   expect(readFileSync(join(copyOf(runtime), privateNode))).toEqual(program);
+});
+
+it('an official build without its licence file names the address of that text', () => {
+  const licenses = runtimeLicenses(read(folderWith({ 'bin/node': elf({ text }) })));
+  expect(licenses.get('Node.js 22.3.0')).toContain('/v22.3.0/LICENSE');
+});
+
+it('the copy of the running Node.js starts, and takes no libatomic from the system', () => {
+  const copy = join(copyOf(read(process.execPath)), privateNode);
+  const maps = execFileSync(copy, ['-p', "fs.readFileSync('/proc/self/maps', 'utf8')"], { encoding: 'utf8' });
+  expect(maps).toContain(copy);
+  expect(maps).not.toMatch(/linux-gnu\/libatomic/);
 });
 
 it('a Debian root gives its architecture, the newest glibc that any library needs, and every licence', () => {
