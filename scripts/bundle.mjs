@@ -34,6 +34,7 @@ const commonJs = {
 /**
  * Keeps execa out of the programs, and loads it from `dist/native` when it is first called. Most runs never call it, and loading
  * it takes longer than a short command does. The file name never changes, because a running program may load it after an upgrade.
+ * That may be an agent host of release 1.3.0 on Node.js 20, which cannot load execa 10.
  */
 const lazyExeca = {
   name: 'lazy-execa',

@@ -81,6 +81,8 @@ const event: fc.Arbitrary<Step[]> = node.chain((on) =>
 
 export async function generateStory(seed: number): Promise<Story> {
   const parts = fc.tuple(configuration, event, event, event);
-  const [first, ...events] = (await fc.sample(parts, { seed, numRuns: 1, plugins: [fc.unbiased()] }))[0]!;
+  const [first, ...events] = (
+    await fc.sample<[Configuration, Step[], Step[], Step[]]>(parts, { seed, numRuns: 1, plugins: [fc.unbiased()] })
+  )[0]!;
   return { name: `seed-${seed}`, steps: [...opening(first), ...events.flat()] };
 }
