@@ -55,7 +55,8 @@ export function exec(
     });
     child.on('error', reject);
     child.on('close', (code) => resolve({ code: code ?? -1, stdout, stderr }));
-    if (input !== undefined) child.stdin!.end(input);
+    // A command may exit without reading its input.
+    child.stdin?.on('error', () => undefined).end(input);
   });
 }
 
