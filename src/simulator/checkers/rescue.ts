@@ -19,8 +19,8 @@ const delaysS: Readonly<Record<Cause, number>> = { 'sick host': 5 + 10, complain
 /** An attribute whose message was lost is sent again within this time. */
 const resendS = 8;
 
-/** In haresources mode, one of two handovers that cross is asked for again later. */
-const crossingS = ({ crm, services }: Setup): number => (crm !== true && services!.length > 1 ? 10 : 0);
+/** In haresources mode, a handover that meets another one, or a restart, is asked for again after this time. */
+const askAgainS = 10;
 
 export function createRescueChecker(moves: Moves): Checker {
   const watches: Watch[] = [];
@@ -108,8 +108,10 @@ class Watch {
     const { departure, possibly, releasedUs } = this.#moves.services[this.#at]!;
     const [nowS, freeS] = [world.nowUs / usPerSecond, Math.max(pauseEndUs(possibly), releasedUs) / usPerSecond];
     if (freeS > nowS && sinceS === nowS) world.count('failing service waits for the ledger');
+    const mayCollide = world.setup.services!.length > 1 || (cause === 'check' && 'complaint' in this.#outage.sinceS);
     const ownS = delaysS[cause] + (cause === 'complaint' && this.#outage.hadSymptom ? 30 : 0);
-    const delayS = Math.max(ownS, isSickHost ? delaysS['sick host'] : 0) + crossingS(world.setup);
+    const delayS =
+      Math.max(ownS, isSickHost ? delaysS['sick host'] : 0) + (world.setup.crm !== true && mayCollide ? askAgainS : 0);
     const decidedS = Math.max(sinceS, this.#excusedS[taker]!, freeS) + delayS;
     // A fenced host that boots and is lost again must fall silent once more.
     const fencedUs =
