@@ -57,6 +57,12 @@ const tooOften: readonly Mutant[] = [
     replace: 'false',
   },
   {
+    name: 'a service that reaches a sick host late leaves it uncounted',
+    file: cases,
+    find: "else if (source !== 'host') return;",
+    replace: 'else return;',
+  },
+  {
     name: "an order stands although the peer's count forbids it",
     file: cases,
     find: "source === 'host' || isInTransit(state, one)",

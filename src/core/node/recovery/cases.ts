@@ -186,17 +186,15 @@ function carryOut(
   // A resource that can follow only later gets the whole time for its stop.
   if (source === 'host' && action === 'wait' && one.order && !isInTransit(state, one)) one.order.atUs = nowUs;
   if (action === 'fence') one.fencingUntilUs = nowUs + deadtimesUntilSilence * state.options.deadtimeMs * usPerMs;
-  if (one.order !== undefined || (action !== 'move' && action !== 'fence')) return;
-  const pending = services.map(
-    (each) => [each.keys[0]!, { count: countOf(state, each.ledgerKey), ran: ranOf(each) }] as const,
-  );
-  one.order = {
-    atUs: nowUs,
-    mayFence: source === 'host',
-    peerGeneration: state.peer.generation,
-    pending: new Map(pending),
-  };
-  recovery.orders += 1;
+  if (action !== 'move' && action !== 'fence') return;
+  if (one.order === undefined) {
+    one.order = { atUs: nowUs, mayFence: source === 'host', peerGeneration: state.peer.generation, pending: new Map() };
+    recovery.orders += 1;
+  } else if (source !== 'host') return;
+  // A service that was on its way to a sick host joins the order later.
+  for (const each of services)
+    if (!one.order.pending.has(each.keys[0]!))
+      one.order.pending.set(each.keys[0]!, { count: countOf(state, each.ledgerKey), ran: ranOf(each) });
 }
 
 /** Stops that have been ordered continue, even if the rest of them is no longer worth a fencing. */
