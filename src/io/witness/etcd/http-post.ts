@@ -49,7 +49,7 @@ export function httpPost(post: Post): Promise<Result<HttpResponse>> {
       if (isOver) return;
       // The server may have closed a kept connection. Each repetition uses one of them up.
       const wasStale = sent?.reusedSocket === true && (error.code === 'ECONNRESET' || error.code === 'EPIPE');
-      abort(wasStale ? httpPost(post) : transportFailure(error, address));
+      abort(wasStale ? httpPost(post) : transportFailure(error, address, Boolean(sent?.socket)));
     };
     try {
       const headers = {
@@ -81,8 +81,11 @@ export function httpPost(post: Post): Promise<Result<HttpResponse>> {
   });
 }
 
-function transportFailure(error: NodeJS.ErrnoException, address: string): Result<never> {
-  if (error.code?.startsWith('HPE_')) return failure('witness-not-etcd', { address, reason: 'it does not speak HTTP' });
+function transportFailure(error: NodeJS.ErrnoException, address: string, hadSocket: boolean): Result<never> {
+  // Node.js refuses a socket on which the server has spoken first.
+  const hasGreeted = error.code === 'ECONNRESET' && address.startsWith('http:') && !hadSocket;
+  if (hasGreeted || error.code?.startsWith('HPE_'))
+    return failure('witness-not-etcd', { address, reason: 'it does not speak HTTP' });
   if (/wrong version number|packet length too long/.test(error.message))
     return failure('witness-not-etcd', { address, reason: 'it does not speak TLS' });
   if (error.code === 'ECONNRESET' && address.startsWith('http:'))

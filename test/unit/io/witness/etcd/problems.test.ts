@@ -26,6 +26,8 @@ async function diagnose(configuration: WitnessConfiguration, timeoutMs = longMs)
 }
 
 async function listen(server: Server): Promise<string> {
+  // A client that leaves the server's greeting unread resets the connection.
+  server.on('connection', (socket) => socket.on('error', () => undefined));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
