@@ -66,12 +66,12 @@ const lazyBuiltIns = {
   },
 };
 
-/** Only `pairbeat import` prints these messages, and no single-file program has that command. */
+/** Only `pairbeat import` and `export` print these messages, and no single-file program has those commands. */
 const withoutImportMessages = {
   name: 'without-import-messages',
   setup: ({ onLoad }) =>
-    onLoad({ filter: /\/messages\/import-keepalived\.ts$/ }, () => ({
-      contents: 'export const keepalivedImportMessages = {};',
+    onLoad({ filter: /\/messages\/(import-keepalived|pacemaker-move)\.ts$/ }, () => ({
+      contents: 'export const keepalivedImportMessages = {}, pacemakerMoveMessages = {};',
     })),
 };
 

@@ -71,6 +71,7 @@ import { shellMessages } from './shell.ts';
 import { sickHostMessages } from './sick-hosts.ts';
 import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
+import { switchMessages } from './switch.ts';
 import type { MessageTemplate } from './template.ts';
 import { unitGuardMessages } from './unit-guard.ts';
 import { upgradeMessages } from './upgrade.ts';
@@ -146,7 +147,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Cluster configuration (CIB)': cibMessages,
   'Crm mode': crmMessages,
   'Importing haresources': importMessages,
-  'Moving from and to Pacemaker': pacemakerMoveMessages,
+  'Moving from and to Pacemaker': { ...pacemakerMoveMessages, ...switchMessages },
   'Importing keepalived': keepalivedImportMessages,
   'The crm shell': shellMessages,
   'Commands of the web page': pageCommandMessages,
