@@ -52,7 +52,7 @@ async function registeredTests(files: readonly string[]): Promise<Map<string, st
     reporters: [{}],
   });
   try {
-    for (const module of (await vitest.collect()).testModules) {
+    for (const module of (await vitest.collect([], { staticParse: false })).testModules) {
       expect(module.errors(), module.relativeModuleId).toEqual([]);
       const tests = [...module.children.allTests()].filter(({ options }) => options.mode !== 'todo');
       titles.set(

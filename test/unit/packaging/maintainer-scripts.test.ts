@@ -10,6 +10,7 @@ let machine: string;
 beforeEach(() => {
   machine = temporaryDirectory();
   put('run/systemd/system/.keep', '');
+  put('usr/lib/pairbeat/crm-links', '#!/bin/sh\n');
 });
 
 function put(path: string, text: string): void {
@@ -25,15 +26,7 @@ function put(path: string, text: string): void {
  */
 function run(script: string, args: string, codes: Readonly<Record<string, number>> = {}, answer = '') {
   const cases = Object.entries(codes).map(([call, code]) => `"${call}") exit ${code};;`);
-  for (const name of [
-    'heartbeat',
-    'systemctl',
-    'deb-systemd-invoke',
-    'deb-systemd-helper',
-    'sleep',
-    'dpkg-query',
-    'node',
-  ])
+  for (const name of ['heartbeat', 'systemctl', 'deb-systemd-invoke', 'deb-systemd-helper', 'sleep', 'dpkg-query'])
     put(
       `usr/sbin/${name}`,
       `#!/bin/sh

@@ -12,11 +12,12 @@ import { instrument } from './instrument.ts';
 const criticalPath = /^src\/core\/(lease\/|node\/.*(\blease|fenc|device|ownership|membership))/;
 
 /** The simulator does not contain these critical files, so only unit tests can catch their mutants. */
-export const unsimulatedFiles: readonly string[] = ['src/core/volume/rules.ts', 'src/daemon/health/relief.ts'];
+export const unsimulatedFiles: readonly string[] = ['src/core/volume/rules.ts'];
 
 export const otherCriticalFiles: readonly string[] = [
   ...unsimulatedFiles,
   'src/core/node/host-events.ts',
+  'src/core/node/recovery/arbiter.ts',
   'src/core/node/groups/split-brain.ts',
   'src/core/node/groups/start-facts.ts',
   'src/core/node/groups/exclusive-roles.ts',

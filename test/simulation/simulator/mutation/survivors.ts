@@ -372,20 +372,4 @@ export const survivors: readonly Judgement[] = [
     judgement: 'equivalent',
     why: 'A group that is being probed is `unknown`, which agrees with every inventory.',
   },
-  {
-    mutant: 'src/daemon/health/relief.ts update: relief !== undefined || fenced === undefined => relief !== undefined',
-    judgement: 'equivalent',
-    why: 'Without a fenced peer, the hold ends at minus infinity, so the next operand is true.',
-  },
-  {
-    mutant: 'src/daemon/health/relief.ts decide: symptom === undefined || stuck.length === 0 => stuck.length === 0',
-    judgement: 'equivalent',
-    why: 'Without a symptom, no group is stuck.',
-  },
-  {
-    mutant:
-      "src/daemon/health/relief.ts asIfFenced: peer.report && { ...peer.report, groups: peer.report.groups.map((one) => one.ownership === 'stopFailed' ? { ...one, ownership: 'stopping' as const } : one, ), } => { ...peer.report, groups: peer.report.groups.map((one) => one.ownership === 'stopFailed' ? { ...one, ownership: 'stopping' as const } : one, ), }",
-    judgement: 'equivalent',
-    why: 'It is called only when a group is stuck, which only a report of the peer can show.',
-  },
 ];
