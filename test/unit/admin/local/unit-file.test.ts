@@ -12,7 +12,7 @@ test.each(['heartbeat', 'pairbeat-serve', 'pairbeat-web'] as const)('%s', (name)
   const paths = words.filter((word) => word.startsWith('/'));
   expect(paths.length).toBeGreaterThan(1);
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);
-  expect(text).not.toContain('/usr/local/');
+  expect(text.replaceAll(process.execPath, '')).not.toContain('/usr/local/');
 });
 
 test.each([

@@ -1,22 +1,21 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { setNormalPriority, setRealtime } from '../../../../src/io/system/realtime.ts';
+import { soon } from '../../../support/soon.ts';
 
 const mayUseRealtime = spawnSync('chrt', ['-r', '3', 'true']).status === 0;
 const module = new URL('../../../../src/io/system/realtime.ts', import.meta.url).href;
 
 /** Starts a Node.js that has used its thread pool, and that has run the statement. */
-async function idleNode(statement = '', env = {}) {
+async function idleNode(statement = '') {
   const script = `import * as realtime from ${JSON.stringify(module)};
     ${statement};
     await (await import('node:fs/promises')).stat('/');
     console.log('ready');
     process.stdin.resume();`;
-  const child = spawn(process.execPath, ['--input-type=module', '-e', script], {
-    env: { ...process.env, ...env },
-  });
+  const child = spawn(process.execPath, ['--input-type=module', '-e', script]);
   onTestFinished(() => void child.kill('SIGKILL'));
   await once(child.stdout, 'data');
   return Number(child.pid);
@@ -48,11 +47,18 @@ describe.runIf(mayUseRealtime)('real-time priority', { timeout: 60_000 }, () => 
   });
 
   it('leaves out the polling threads of io_uring', async ({ skip }) => {
-    const pid = await idleNode('', { UV_USE_IO_URING: '1' });
+    // This is io_uring_setup(2) with IORING_SETUP_SQPOLL, which Node.js itself does not use.
+    const pid =
+      await idleNode(`const call = (await import('koffi')).default.load(null).func('long syscall(long, long, void *)');
+      call(425, 1, Buffer.alloc(120).fill(2, 8, 9))`);
+    const hasRing = readdirSync(`/proc/${pid}/fd`).some((fd) =>
+      readlinkSync(`/proc/${pid}/fd/${fd}`).includes('io_uring'),
+    );
+    if (!hasRing) skip('this kernel does not permit io_uring');
+    const polling = () => threadsOf(pid).filter(({ isOfKernel }) => isOfKernel);
+    await soon(() => expect(polling()).not.toEqual([]));
     expect(setRealtime(2, pid).ok).toBe(true);
-    const polling = threadsOf(pid).filter(({ isOfKernel }) => isOfKernel);
-    if (polling.length === 0) skip('this Node.js or kernel does not use io_uring');
-    expect(prioritiesOf(polling)).toEqual([0]);
+    expect(prioritiesOf(polling())).toEqual([0]);
   });
 
   it('can be limited to the main thread', async () => {
