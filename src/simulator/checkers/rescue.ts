@@ -90,7 +90,10 @@ class Watch {
     if (this.#outage.arrivals !== arrivals) this.#outage = { arrivals, sinceS: {} };
     const { sinceS, hadSymptom } = this.#outage;
     this.#outage.hadSymptom = hasSymptom || (hadSymptom === true && sinceS.complaint !== undefined);
-    if (isStuck(world, holder, stands['sick host'])) this.#excuse(1 - holder, 0);
+    // A fenced host that boots and is lost again falls under the rules for a lost peer.
+    const hasBooted = this.#moves.bootedUs[holder]! > (departure?.fencedUs ?? world.nowUs);
+    if ((hasBooted && !areBothMembers(world)) || isStuck(world, holder, stands['sick host']))
+      this.#excuse(1 - holder, 0);
     for (const cause of ['sick host', 'complaint', 'check'] as const) {
       // An outage goes on through a stop, and through a restart that does not help.
       if (stands[cause]) sinceS[cause] ??= world.nowUs / usPerSecond;
@@ -113,10 +116,7 @@ class Watch {
     const delayS =
       Math.max(ownS, isSickHost ? delaysS['sick host'] : 0) + (world.setup.crm !== true && mayCollide ? askAgainS : 0);
     const decidedS = Math.max(sinceS, this.#excusedS[taker]!, freeS) + delayS;
-    // A fenced host that boots and is lost again must fall silent once more.
-    const fencedUs =
-      departure?.fencedUs === undefined ? never : Math.max(departure.fencedUs, this.#moves.bootedUs[1 - taker]!);
-    const fencedS = (fencedUs + fencingUs(world.setup)) / usPerSecond;
+    const fencedS = ((departure?.fencedUs ?? never) + fencingUs(world.setup)) / usPerSecond;
     if (nowS <= Math.max(decidedS, fencedS) + moveS) return;
     const failure = `${world.setup.services![this.#at]![0]} has failed for ${nowS - sinceS} s (${cause})`;
     world.violate(
