@@ -45,6 +45,8 @@ const optionsOfProjects = (mode: string) => ({
   testTimeout: 300_000,
   hookTimeout: 300_000,
   allowOnly: false,
+  // That cache does not know which modules the plugin replaces with built ones.
+  fsModuleCache: false,
   server: { deps: { external: [/\/dist\/(src|resource-agents|test)\//] } },
   setupFiles: ['test/support/setup.ts', 'test/support/property-seed.ts'],
   // Only the reporter may write to the runner's file.

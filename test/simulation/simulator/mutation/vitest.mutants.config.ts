@@ -33,6 +33,8 @@ export default defineConfig({
   ],
   test: {
     include: ['test/**/*.test.ts'],
+    // That cache knows a module by its file, and would mix the mutants with the original.
+    fsModuleCache: false,
     // A timeout would count as a catch, so `unit-tests.ts` limits the time of a single mutant instead.
     testTimeout: isBatch ? 120_000 : 0,
     setupFiles: [
