@@ -372,4 +372,10 @@ export const survivors: readonly Judgement[] = [
     judgement: 'equivalent',
     why: 'A group that is being probed is `unknown`, which agrees with every inventory.',
   },
+  {
+    mutant:
+      "src/core/node/recovery/arbiter.ts arbitrate: complaint.restart === 'now' && restartedUs !== undefined => complaint.restart === 'now'",
+    judgement: 'equivalent',
+    why: 'Without a restart, the next operand compares with NaN, and is false.',
+  },
 ];
