@@ -1,4 +1,4 @@
-/** Debian's Node.js for arm64, and an emulator. */
+/** The running version of Node.js for arm64, and an emulator. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,8 +9,9 @@ import { baseImage, ensureImage } from './image.ts';
 /** Returns the folder that unpack-arm64.sh has filled. The first call needs the machine's network. */
 export function arm64Files(): string {
   ensureImage([], 'debian13');
-  const target = join(cache, 'arm64');
+  const version = process.versions.node;
+  const target = join(cache, `arm64-${version}`);
   if (!existsSync(target))
-    createOnce(target, (folder) => execFileSync(script('unpack-arm64.sh'), [baseImage('debian13'), folder]));
+    createOnce(target, (folder) => execFileSync(script('unpack-arm64.sh'), [baseImage('debian13'), folder, version]));
   return target;
 }

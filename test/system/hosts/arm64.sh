@@ -1,6 +1,6 @@
 #!/bin/bash
 # arm64.sh BASE EMULATION TARBALL: installs the arm64 tarball on two nodes, and moves an address. Each node is a chroot of
-# the image BASE, whose only files for arm64 are those of glibc. EMULATION is the result of unpack-arm64.sh.
+# the image BASE, whose only files for arm64 are its C and C++ libraries. EMULATION is the result of unpack-arm64.sh.
 set -euo pipefail
 # In a user namespace, the emulator is registered only for this script.
 [ $$ -eq 1 ] || exec unshare --map-root-user --mount --net --pid --fork --kill-child --mount-proc "$0" "$@"

@@ -1,4 +1,4 @@
-/** `npm test -- package-arm64`: builds the tarball with Debian's Node.js for arm64, and runs a pair under QEMU (arm64.sh). */
+/** `npm test -- package-arm64`: builds the tarball with a Node.js for arm64, and runs a pair under QEMU (arm64.sh). */
 import { join } from 'node:path';
 import { exitCode, reportCheck } from '../../support/results.ts';
 import { arm64Files } from './arm64-files.ts';
@@ -17,8 +17,8 @@ const { deb, tar } = releaseIn('PAIRBEAT_TEST_ARM64_RELEASE', () => [
 
 const fields: string = await must(['dpkg-deb', '--field', deb, 'Architecture', 'Pre-Depends']);
 reportCheck(
-  "the Debian package is for arm64, and needs a glibc newer than Debian 12's",
-  /: arm64\n.*libc6 \(>= 2\.(3[7-9]|4\d)\)\n$/.test(fields),
+  'the Debian package is for arm64, and names the libraries of that Node.js',
+  /: arm64\n.*libc6 \(>= 2\.\d+\), .*libstdc\+\+6\n$/.test(fields),
   fields,
 );
 

@@ -14,7 +14,6 @@ import { arm64Files } from '../hosts/arm64-files.ts';
 import { must, waitUntil } from '../hosts/commands.ts';
 import { earlierPackage, enterHosts } from '../hosts/enter.ts';
 import type { Host } from '../hosts/host.ts';
-import { baseImage } from '../hosts/image.ts';
 import { clientAddress } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
@@ -37,9 +36,9 @@ function temporaryCheckout(): string {
   return folder;
 }
 
-/** Debian 13 has the same Node.js for both architectures. The key has a passphrase, a signing subkey and CRLF. */
+/** The key has a passphrase, a signing subkey and CRLF. */
 function buildRelease(): void {
-  const nodes = [join(arm64Files(), 'root'), baseImage('debian13')];
+  const nodes = [join(arm64Files(), 'root'), process.execPath];
   const passphrase = "a test's passphrase";
   const key = createKey({ passphrase, hasSigningSubkey: true });
   mkdirSync(checkout, { recursive: true });
