@@ -41,7 +41,8 @@ export async function sendMail(message: Message, address: string): Promise<void>
   });
   try {
     await transport.sendMail({
-      from: { name: 'Pairbeat', address: sender },
+      // nodemailer refuses the quotes, name or comma that come with a pasted address.
+      from: { name: 'Pairbeat', address: /[^<>",;]+@[^<>",;]+/.exec(sender)?.[0] ?? sender },
       to: { name: '', address },
       subject: `[pairbeat] ${plainText(subject)}`.slice(0, subjectMax),
       text: textOf(message),

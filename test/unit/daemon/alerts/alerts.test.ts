@@ -219,6 +219,17 @@ describe('a mail', () => {
     expect(received.join('\n')).toContain('\n\nnode2 is dead; web runs on node1\n\nA link is down.\n');
   });
 
+  it.each(['Pairbeat<ha@example.com>', '"ha@example.com"', 'ha@example.com,'])(
+    'takes the address of the sender %s',
+    async (sender) => {
+      const received: string[] = [];
+      const port = await listening(mailServer(received));
+      const message = await messageOf(`alert_mail ops@example.com\nalert_smtp 127.0.0.1:${port}\n`, failed);
+      await sendMail({ ...message, sender }, 'ops@example.com');
+      expect(received).toContain('MAIL FROM:<ha@example.com>');
+    },
+  );
+
   it('times out if the server does not answer', async () => {
     const port = await listening(createServer(() => {}));
     const message = await messageOf(
