@@ -37,7 +37,9 @@ export const traitsOf = (site: Site): Promise<object[]> =>
     const { unitGuard, healthFailover, rehearsal, upgrade, cluster } = await reportOn(host);
     const paths = (await host.must(dropIns)).split('\n').filter(Boolean);
     return {
-      ...{ unitGuard, healthFailover, upgrade, rehearses: rehearsal?.isOn, canFailOver: cluster?.verdict.canFailOver },
+      // The guard is on by default, so an upgrade need not store that choice.
+      unitGuard: { ...unitGuard, isChosen: undefined },
+      ...{ healthFailover, upgrade, rehearses: rehearsal?.isOn, canFailOver: cluster?.verdict.canFailOver },
       requests: await pairbeat(host, 'request'),
       dropIns: Object.fromEntries(paths.map((path) => [path, host.read(path)])),
     };
