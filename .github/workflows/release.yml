@@ -31,7 +31,7 @@ jobs:
       - name: Fetch the tools and Node.js
         run: |
           sudo apt-get update
-          sudo apt-get install -y dpkg-dev debhelper rpm
+          sudo apt-get install -y dpkg-dev debhelper rpm libatomic1-arm64-cross
           npm ci --ignore-scripts
           packaging/repository/fetch-node.sh "$RUNNER_TEMP/node"
       - name: Build

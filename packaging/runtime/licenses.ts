@@ -69,6 +69,10 @@ function ofFolders({ prefix, version, libraries, modules }: Runtime): Licenses {
   const own = [join(prefix, 'LICENSE'), copyrightOf('nodejs'), join(documents, 'node/LICENSE')].find(existsSync);
   // An official build that was installed into /usr/local has often lost that file.
   const address = `https://github.com/nodejs/node/blob/v${version}/LICENSE`;
+  if (own === undefined)
+    console.error(
+      `${prefix} lacks the licence of Node.js, so the packages only refer to it. Do not pass them on to others.`,
+    );
   licenses.set(`Node.js ${version}`, own === undefined ? `The licence is at ${address}` : textOf(own));
   for (const name of libraries.keys()) {
     const ofMachine = name in compilerLibraries ? [`/usr/share/doc/${compilerLibraries[name]}/copyright`] : [];

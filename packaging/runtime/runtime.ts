@@ -104,7 +104,9 @@ function librariesOf(program: Binary, prefix: string, { kernel }: Architecture):
       if (ofGlibc.test(name) || found.has(name)) continue;
       // A minimal system has the compiler's other libraries, but "dpkg -i" could not install this one.
       const isAdded = name === 'libatomic.so.1' && program.elf.spare !== undefined;
-      const places = isAdded ? [`/usr/lib/${kernel}-linux-gnu`] : folders.map((folder) => join(prefix, folder));
+      const places = isAdded
+        ? [`/usr/lib/${kernel}-linux-gnu`, `/usr/${kernel}-linux-gnu/lib`]
+        : folders.map((folder) => join(prefix, folder));
       const file = places.map((folder) => join(folder, name)).find(isFile);
       if (name in compilerLibraries && (file === undefined || !(isAdded || findsOwnLibraries(program)))) continue;
       if (file === undefined) throw missing(name, prefix);

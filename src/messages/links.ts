@@ -160,8 +160,7 @@ const packets: MessageTable = {
   'authentication-self-test-failed': {
     what: 'The self-test of packet authentication failed: {method}, {reason}.',
     meaning: 'The daemon does not start, because it might accept forged packets or reject valid ones.',
-    advice:
-      'Check which OpenSSL this Node.js uses ("node -p process.versions.openssl") and whether {method} is disabled in it (FIPS mode).',
+    advice: 'Check whether the configuration of OpenSSL on this host disables {method}, as FIPS mode does.',
     values: {
       reason: {
         'wrong-result': 'it computes a wrong signature for a test packet',

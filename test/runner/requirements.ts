@@ -75,6 +75,7 @@ const table = {
   },
   binfmt: {
     purpose: 'Linux 6.7 or newer, where a user namespace can have its own emulators',
+    files: { '/usr/aarch64-linux-gnu/lib/libatomic.so.1': 'libatomic1-arm64-cross' },
     whyNot: () =>
       spawnSync('unshare', ['--map-root-user', '--mount', 'mount', '-t', 'binfmt_misc', 'none', '/mnt']).status === 0
         ? undefined

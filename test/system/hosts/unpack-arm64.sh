@@ -15,7 +15,7 @@ set -- -qq -o APT::Architecture=arm64 -o "APT::Architectures=arm64,$own" -o "Dir
 	-o "Dir::State::status=$PWD/apt/status" -o "Dir::Cache=$PWD/apt" -o "Dir::Etc::SourceList=$base/etc/apt/sources.list" \
 	-o Dir::Etc::SourceParts=- -o "Dir::Etc::TrustedParts=$base/etc/apt/trusted.gpg.d"
 apt-get "$@" update
-apt-get "$@" install --download-only -y --no-install-recommends libstdc++6 libatomic1
+apt-get "$@" install --download-only -y --no-install-recommends libstdc++6
 for file in apt/archives/*.deb; do dpkg-deb -x "$file" glibc; done
 (cd apt && apt-get "$@" download "qemu-user:$own")
 dpkg-deb --fsys-tarfile apt/qemu-user_*.deb | tar -x -C qemu ./usr/bin/qemu-aarch64

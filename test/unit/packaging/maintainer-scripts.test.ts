@@ -70,6 +70,16 @@ describe('an upgrade', () => {
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual(['heartbeat -R']);
   });
 
+  it("moves Pairbeat's units from the system's Node.js to the private one", () => {
+    const lines = (node: string): string =>
+      `A=${node} ${machine}/usr/lib/pairbeat/a.js\nB="${node}" "${machine}/usr/lib/pairbeat/b.js"\nC=${machine}/usr/bin/node app.js\n`;
+    put('etc/systemd/system/compose-shop.service', lines(`${machine}/usr/bin/node`));
+    expect(run('postinst', 'configure 0.1').code).toBe(0);
+    expect(readFileSync(join(machine, 'etc/systemd/system/compose-shop.service'), 'utf8')).toBe(
+      lines(`${machine}/usr/lib/pairbeat/runtime/libexec/node`),
+    );
+  });
+
   it('leaves a stopped daemon stopped', () => {
     const { calls } = run('postinst', 'configure 0.1', { 'heartbeat -s': 3 });
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual([]);
