@@ -125,12 +125,15 @@ export class Site {
     await Promise.all(hosts.map((host) => host.must(['dpkg', '--force-confold', '-i', shared])));
   }
 
+  /** The method of the key that `configure` writes. */
+  keyMethod: 'sha256' | 'aes256gcm' = 'sha256';
+
   /** Writes a new key, and a ha.cf with both nodes, both links, a log file and the given lines. */
   configure(haCfLines: readonly string[]): void {
     const key = randomBytes(32).toString('hex');
     const lines = ['logfile /var/log/ha-log', 'bcast eth0', 'bcast eth1', `node ${names.join(' ')}`, ...haCfLines];
     for (const host of this.hosts) {
-      host.write('/etc/ha.d/authkeys', `auth 1\n1 sha256 ${key}\n`, 0o600);
+      host.write('/etc/ha.d/authkeys', `auth 1\n1 ${this.keyMethod} ${key}\n`, 0o600);
       host.write('/etc/ha.d/ha.cf', `${lines.join('\n')}\n`);
     }
   }

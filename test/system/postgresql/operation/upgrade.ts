@@ -84,6 +84,8 @@ export function releaseUpgradeStory(site: Site): Story {
     },
     'a new pair has the same settings, drop-ins and status': async () => {
       database.clients.stop();
+      // `pairbeat init` writes such a key.
+      site.keyMethod = 'aes256gcm';
       await prepareHosts(site);
       await removeDropIns(site);
       // `pairbeat init` does this for a pair without a unit.
