@@ -76,6 +76,7 @@ export class Moves implements Checker {
   apartUs: number = never;
   readonly bootedUs: number[] = [0, 0];
   #orderedUs = never;
+  #cleanedUs = never;
   readonly #sickUs = [never, never];
 
   probed(world: World): void {
@@ -86,6 +87,7 @@ export class Moves implements Checker {
     for (const { index } of machines) if (isSick(world, index)) this.#sickUs[index] = nowUs;
     if (machines.some(isInStandby)) this.#orderedUs = nowUs;
     for (const [at, service] of this.services.entries()) {
+      followSplit(world, service, at);
       const { departure, holder } = service;
       if (holder !== undefined && hasComplaint(world, holder, at)) service.complainedUs = nowUs;
       else service.quietUs = nowUs;
@@ -100,6 +102,7 @@ export class Moves implements Checker {
     this.bootedUs[machine.index] = bootedUs;
     if (event?.type !== 'command' && event?.type !== 'reconfigure') return;
     const command = event.type === 'command' ? event.command : undefined;
+    if (command?.verb === 'cleanup') this.#cleanedUs = world.nowUs;
     if (command?.verb === 'standby' || command?.verb === 'takeover') this.#orderedUs = world.nowUs;
     for (const [at, service] of this.services.entries()) {
       const keys = world.setup.services![at]!;
@@ -212,11 +215,19 @@ export class Moves implements Checker {
     if (hasStayed || there.hasSymptom || here.course.sickness?.kind === 'systemd') return true;
     const holdEndsUs = [
       this.apartUs,
+      this.#cleanedUs,
       this.#sickUs[1 - holder]! + 45 * usPerSecond,
       there.services[at]!.checkFailedUs + minuteUs,
     ];
     return holdEndsUs.some((us) => Math.abs(nowUs - us) <= 2 * usPerSecond);
   }
+}
+
+/** When a split brain ends, the service stays on one node without a start there. */
+function followSplit({ complaints }: World, service: Service, at: number): void {
+  const [runs, { holder }] = [complaints!.hosts.map(({ services }) => services[at]!.runs), service];
+  if (holder === undefined || runs[holder] || !runs[1 - holder]) return;
+  Object.assign(service, { holder: 1 - holder, departure: undefined, arrivals: service.arrivals + 1 });
 }
 
 /** Applies the limit for a trouble that follows the service, while there is no other. */
