@@ -56,7 +56,8 @@ export function withKey<T>({ armored, passphrase }: Secret, work: (key: Key) => 
     return work({ fingerprint, home, gpg });
   } finally {
     spawnSync('gpgconf', ['--homedir', home, '--kill', 'gpg-agent']);
-    rmSync(home, { recursive: true, force: true });
+    // rmSync gives up silently if a file vanishes under it, and the agent deletes its four sockets as it exits.
+    for (let attempt = 0; attempt < 5; attempt++) rmSync(home, { recursive: true, force: true });
   }
 }
 
