@@ -21,7 +21,7 @@ const connectTimeoutMs = 2000;
 /** The delay after which the next route is tried in parallel, as in RFC 8305. */
 const nextRouteMs = 250;
 
-const errorWith = (code: string): NodeJS.ErrnoException => Object.assign(new Error(code), { code });
+export const errorWith = (code: string): NodeJS.ErrnoException => Object.assign(new Error(code), { code });
 
 export class Dialer {
   readonly #names: NameCache;

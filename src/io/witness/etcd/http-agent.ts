@@ -4,7 +4,7 @@ import { Agent } from 'node:http';
 import { Agent as TlsAgent } from 'node:https';
 import type { Socket } from 'node:net';
 import { connect as connectTls, type SecureContext } from 'node:tls';
-import type { Dialer } from '../dial/dialer.ts';
+import { type Dialer, errorWith } from '../dial/dialer.ts';
 
 interface Target {
   readonly host: string;
@@ -34,8 +34,7 @@ export function createAgent(address: string, secureContext: SecureContext | unde
  * must then not keep a command running.
  */
 async function afterHandshake(socket: Socket): Promise<Socket> {
-  const timeout = Object.assign(new Error('ETIMEDOUT'), { code: 'ETIMEDOUT' });
-  const timer = setTimeout(() => socket.destroy(timeout), handshakeTimeoutMs).unref();
+  const timer = setTimeout(() => socket.destroy(errorWith('ETIMEDOUT')), handshakeTimeoutMs).unref();
   await once(socket.unref(), 'secureConnect').finally(() => clearTimeout(timer));
   return socket.ref();
 }
