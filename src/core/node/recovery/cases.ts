@@ -78,6 +78,7 @@ export function settleRecovery(state: NodeState, manager: Manager): void {
       open.add(one);
       const verdict = decide(state, recovery, one, complaint);
       carryOut(state, recovery, one, complaint, verdict, manager);
+      one.waitsUntilUs = verdict.action === 'wait' && verdict.untilUs !== never ? verdict.untilUs : undefined;
       if ('untilUs' in verdict) dueUs.push(verdict.untilUs);
       if (source === 'host' && side === 'peer') relief = reliefOf(one, complaint, verdict);
     }

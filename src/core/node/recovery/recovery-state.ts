@@ -38,6 +38,8 @@ export interface Case {
   moving: readonly string[];
   /** The code of the last verdict. It is undefined once the complaint has ended. */
   reason?: string | undefined;
+  /** When time alone changes a verdict to wait. Only the status reads it. */
+  waitsUntilUs?: Microseconds | undefined;
   sinceUs: Microseconds;
   restartedUs?: Microseconds | undefined;
   /** Until then, the loss of the host counts as the result of a verdict to fence it. */
