@@ -34,14 +34,18 @@ const patienceMs = { running: 15_000, restarted: 8000, starting: 120_000 } as co
 const busyFactor = 12;
 /** A start within this time after such a stop is a restart. */
 const restartMs = 300_000;
+/** Dropped clients usually return, so their outage ends only when requests have passed for this long. */
+const freeMs = 15_000;
 const threadsMax = 256;
 const heldCause = 'it answers only without its clients, which no restart or move would change';
 
 export class RequestWatch {
   readonly #parts: WatchParts;
   #wait: Wait | undefined;
-  /** It is undefined while no requests are sent. */
-  #run: { readonly sinceMs: number; hasPassed: boolean; sentMs: number; pending: number } | undefined;
+  /** It is undefined while no requests are sent. `heldMs` is when clients last blocked the unit, while that outage lasts. */
+  #run:
+    | { readonly sinceMs: number; hasPassed: boolean; sentMs: number; pending: number; heldMs?: number | undefined }
+    | undefined;
   /** How long the unit last needed until its first answer. */
   #startupMs = 0;
   #sampled = { atMs: 0, cpuMs: Number.POSITIVE_INFINITY };
@@ -53,11 +57,11 @@ export class RequestWatch {
     this.#parts = parts;
   }
 
-  /** Returns the cause if no request has passed for so long. By default, that is an outage. */
-  failingFor(durationMs: number = outageMs): string | undefined {
-    const [wait, nowMs] = [this.#wait, this.#parts.nowMs()];
-    if (wait === undefined || nowMs - wait.sinceMs < durationMs) return undefined;
-    return wait.trial === 'passes' ? heldCause : wait.failure.cause;
+  /** Returns the cause of an outage. */
+  failingFor(): string | undefined {
+    const wait = this.#wait;
+    if (this.#run?.heldMs !== undefined) return heldCause;
+    return wait !== undefined && this.#parts.nowMs() - wait.sinceMs >= outageMs ? wait.failure.cause : undefined;
   }
 
   /** While this is true, a failing request is no outage. */
@@ -146,6 +150,8 @@ export class RequestWatch {
     else {
       if (!run.hasPassed) this.#startupMs = Math.min(nowMs() - run.sinceMs, patienceMs.starting);
       run.hasPassed = true;
+      if (nowMs() - wait.sinceMs >= outageMs) run.heldMs &&= nowMs();
+      else if (nowMs() - (run.heldMs ?? 0) >= freeMs) run.heldMs = undefined;
       this.#start = 'over';
       this.#wait = undefined;
     }
@@ -174,7 +180,7 @@ export class RequestWatch {
         : patienceMs[mayBeStarting ? 'starting' : 'running'];
     if (wait.countedMs < limitMs || wait.trial === 'fails') return;
     // No client can send a signal.
-    if (activity === 'stopped') wait.trial = 'fails';
+    if (activity === 'stopped') [wait.trial, run.heldMs] = ['fails', undefined];
     else await this.#tryWithoutClients(wait, request);
   }
 
@@ -185,6 +191,7 @@ export class RequestWatch {
     const outcome = await this.#parts.tryWithoutClients(request);
     this.#isJudging = false;
     wait.trial = run === this.#run ? outcome : undefined;
+    run.heldMs = outcome === 'passes' ? this.#parts.nowMs() : undefined;
     if (wait !== this.#wait || wait.trial !== 'passes') return;
     [run.hasPassed, this.#start, wait.stoppedMs] = [true, 'over', undefined];
     Object.assign(wait, { countedMs: 0, judgedMs: this.#parts.nowMs() });

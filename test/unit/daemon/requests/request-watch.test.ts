@@ -90,7 +90,8 @@ it.each<[string, number, Partial<WatchParts>, string[], Partial<AddressedRequest
   const { watch, run } = service(request);
   expect(await run(20)).toEqual([]);
   expect(await run(seconds, world)).toEqual(events);
-  await run(10, { send: passes, sample: inState('S') });
+  const wasHeld = /without its clients/.test(watch.failingFor() ?? '');
+  await run(wasHeld ? 25 : 10, { send: passes, sample: inState('S') });
   expect([watch.failingFor(), watch.complaint]).toEqual([undefined, undefined]);
 });
 
@@ -119,6 +120,35 @@ it('names the clients as the cause, and recovers a hang that follows', async () 
   await run(10, { send: passes });
   expect(await run(20, { send: hangs, tryWithoutClients: trial('fails') })).toEqual(['down', 'hard restart']);
   expect(watch.failingFor()).toBe(noAnswer.cause);
+});
+
+it.each([
+  ['silence', hangs, 3000],
+  ['silence', hangs, 12_000],
+  ['errors', errs, 3000],
+])('reports one outage while clients return and cause %s (%#)', async (_name, blocked, returnMs) => {
+  const { watch, run } = service();
+  await run(20);
+  let freeUntilMs = 0;
+  await run(25, {
+    send: (request) => (Date.now() < freeUntilMs ? passes : blocked)(request),
+    async tryWithoutClients() {
+      freeUntilMs = Date.now() + returnMs;
+      return 'passes';
+    },
+  });
+  const causes = new Set<string | undefined>();
+  for (let turn = 0; turn < 300; turn += 1) causes.add(await run(1).then(() => watch.failingFor()));
+  expect([...causes]).toEqual([expect.stringMatching(/only without its clients/)]);
+  await run(40, { send: answer(2000) });
+  expect(watch.failingFor()).toBeUndefined();
+});
+
+it('does not blame the clients of an earlier run of the unit', async () => {
+  const { watch, run } = service();
+  await run(200, held);
+  watch.rest(true);
+  expect(await run(5, { send: passes })).toEqual([]);
 });
 
 it.each<[string, number, Partial<WatchParts>, string[]]>([
