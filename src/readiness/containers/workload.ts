@@ -41,7 +41,7 @@ export function generatedWorkload(name: string, file: string): Workload {
 }
 
 /** Asks the host's own program, without any setting of the unit. */
-function claimedWorkload(properties: UnitProperties, program: Workload['program'], refusal: string): Workload {
+function claimedWorkload(properties: UnitProperties, program: Workload['program'], refusal = ''): Workload {
   const [engine, claims] = [hostEngine(program), claimsOf(properties).filter((one) => one.program === program)];
   const containers = (): Promise<Container[]> =>
     candidatesOf(engine, claims).then((all) => all.filter(ownedBy(claims, all)));
@@ -154,7 +154,10 @@ export async function isDockerStopped(show: typeof showUnits = showUnits): Promi
 export async function unitContainers(unit: string, project?: string): Promise<Container[]> {
   try {
     if (project !== undefined) return await listContainers(docker, projectFilter(project));
-    const workload = await workloadOf((await showUnits([unit]))[0]!);
+    const properties = (await showUnits([unit]))[0]!;
+    // The claims include the containers that a script starts.
+    const program = claimsOf(properties)[0]?.program as Workload['program'] | undefined;
+    const workload = (await workloadOf(properties)) ?? (program && claimedWorkload(properties, program));
     if (workload === undefined || (workload.program === 'docker' && (await isDockerStopped()))) return [];
     return await workload.containers((await workload.project()).name);
   } catch {
