@@ -243,6 +243,23 @@ describe('a promotable clone', { timeout }, () => {
       expect(await output(site, 'crm -F node standby node1')).toMatch(/^done/);
     }));
 
+  it.each([
+    ['crm_standby', '-N', 'node1', '-v', 'on'],
+    ['crm_standby', '-N', 'node1', '-v', 'on', '-l', 'reboot'],
+    ['crm_attribute', '-N', 'node1', '-n', 'standby', '-v', 'on'],
+    ['cibadmin', '--create', '-X', '<rsc_location id="ban" rsc="dbs" node="node1" score="-INFINITY"/>'],
+    ['crm_resource', '--ban', '-r', 'dbs', '-N', 'node1', '--force'],
+  ] as const)('gets one warning of an unlogged table from %s %s %s, which succeeds', (command, ...words) =>
+    withDatabase(async (site) => {
+      const findings = [differenceFinding('db', [`${unloggedItem} shop.public.cache`], {})];
+      for (const service of site.pair.services.values()) service.readiness = [{ node: 'node1', checked: [], findings }];
+      const harmless = await pacemakerCommand(site.pair, 'node1', 'crm_attribute', '-N', 'node1', '-n', 'a', '-v', 'b');
+      expect(harmless).toMatchObject({ code: 0, error: '' });
+      const { code, error } = await pacemakerCommand(site.pair, 'node1', command, ...words);
+      expect([code, error.match(/would empty an unlogged table/g)?.length]).toEqual([0, 1]);
+    }),
+  );
+
   it('gets a warning from a move that leaves no constraint', () =>
     withDatabase(async (site) => {
       await report(site, 'node2', cut);

@@ -15,12 +15,15 @@ import {
   type OpenTree,
 } from '../../../admin/cib-session.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
+import { unsafeMovesBy } from '../../../admin/preview/unsafe-moves.ts';
+import { losesData, readResources } from '../../../admin/replication.ts';
 import { keeping } from '../../../admin/temporary-change.ts';
 import type { CibCommitted } from '../../../client/cib-source.ts';
 import { wasInterrupted } from '../../../client/interruption.ts';
-import type { Result } from '../../../core/base/result.ts';
+import type { Problem, Result } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
-import { cibToTree } from '../../../core/cib/xml.ts';
+import { cibFromTree, cibToTree } from '../../../core/cib/xml.ts';
+import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from './command.ts';
 
@@ -29,6 +32,20 @@ const requestOf = ({ name, options }: Call): CommitRequest => ({
   ...(options.has('force') && { force: true }),
 });
 
+/** Warns of the unsafe moves that a change would cause. With `refusesLoss`, it returns one that loses data instead. */
+export async function checkMoves(
+  call: Call,
+  tree: OpenTree,
+  after?: Cib,
+  refusesLoss = false,
+): Promise<Problem | undefined> {
+  if (!tree.source.isLive) return undefined;
+  const moves = unsafeMovesBy(await readResources(call.runDir), tree.cib, after ?? cibFromTree(tree.root));
+  const losing = refusesLoss ? moves.find(losesData) : undefined;
+  if (losing === undefined) for (const move of moves) call.warn(describe(move).what);
+  return losing;
+}
+
 /** Commits a tree that the command has changed in place, and returns the exit code. */
 export async function commitEditedTree(
   call: Call,
@@ -36,6 +53,7 @@ export async function commitEditedTree(
   kind: ChangeKind = 'configuration',
   keeps: readonly string[] = [],
 ): Promise<number> {
+  await checkMoves(call, tree);
   if (await wasInterrupted(call.terminal.interrupted))
     return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
   return reportCommit(
@@ -53,9 +71,12 @@ export async function commitEditedCib(
   after: Cib,
   kind: ChangeKind = 'configuration',
   keeps: readonly string[] = [],
+  refusesLoss = false,
 ): Promise<number> {
   const options = keeping(tree, keeps);
   if (isUnchanged(tree.cib, after) && options === undefined) return exitCodes.ok;
+  const losing = await checkMoves(call, tree, after, refusesLoss);
+  if (losing !== undefined) return call.failWithProblem(losing);
   if (await wasInterrupted(call.terminal.interrupted))
     return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
   const committed = await commitCib(tree.source, tree, after, { ...requestOf(call), kind, ...options });

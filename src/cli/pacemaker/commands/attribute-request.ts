@@ -15,7 +15,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { type PairLocation, pairsIn, type Scope } from '../../../core/cib/nvpairs.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
-import { commitEditedTree } from '../../common/pacemaker/commit.ts';
+import { checkMoves, commitEditedTree } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { exclusiveOptions, repeatedOption, usageError } from './argument-checks.ts';
 import { localNode } from './local-node.ts';
@@ -171,6 +171,8 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
   // A running cluster (`isLive`) keeps transient attributes in its daemon, so they are set by request and not by a
   // commit.
   if (tree.source.isLive && scope === 'status' && node !== undefined) {
+    // Agents set their other attributes in every monitor, which must stay cheap.
+    if (name === 'standby' && applyAttributeChange(tree.root, changes[0]!)) await checkMoves(call, tree);
     for (const attribute of names) {
       const done = await setTransientAttribute(call.runDir, node.uname, attribute, value);
       if (done.ok) continue;

@@ -20,13 +20,10 @@ import {
   withBan,
 } from '../../../admin/placement.ts';
 import { previewMove } from '../../../admin/preview/preview.ts';
-import { unsafeMovesBy } from '../../../admin/preview/unsafe-moves.ts';
-import { losesData, readResources } from '../../../admin/replication.ts';
 import { activeNodesOf, isPromotable, locationsOf, type ResourceLocation } from '../../../admin/resource-locations.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById } from '../../../core/cib/edit.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { commitEditedCib } from '../../common/pacemaker/commit.ts';
@@ -113,13 +110,8 @@ export function runClearExpired(call: Call, cluster: ClusterView, resource?: str
   return commitRemoval(call, cluster, cib, removed);
 }
 
-async function commitMove(call: Call, { tree }: ClusterView, after: Cib, ids?: readonly string[]): Promise<number> {
-  const moves = tree.source.isLive ? unsafeMovesBy(await readResources(call.runDir), tree.cib, after) : [];
-  const losing = moves.find(losesData);
-  if (losing !== undefined && !call.options.has('force')) return call.failWithProblem(losing);
-  for (const move of moves) call.warn(describe(move).what);
-  return commitEditedCib(call, tree, after, 'configuration', ids);
-}
+const commitMove = (call: Call, { tree }: ClusterView, after: Cib, ids?: readonly string[]): Promise<number> =>
+  commitEditedCib(call, tree, after, 'configuration', ids, !call.options.has('force'));
 
 async function commitRemoval(call: Call, cluster: ClusterView, cib: Cib, removed: readonly string[]): Promise<number> {
   const code = await commitMove(call, cluster, cib);
