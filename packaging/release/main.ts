@@ -39,7 +39,7 @@ const command: Command = new Command('npm run package --')
   .description('Builds a Debian package, an RPM and a tarball that include Node.js.')
   .option(
     '--node <DIR>',
-    'the Node.js to include, for x86-64 or arm64: an official build, a conda environment or an unpacked Debian root (default: the running one)',
+    'the Node.js to include, for x86-64 or arm64: an official build or a conda environment (default: the running one)',
   )
   .option('--format <LIST>', 'any of deb,rpm,tar (default: all whose tools are installed)')
   .option('--output <DIR>', 'the folder for the results (default: release)')

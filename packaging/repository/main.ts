@@ -65,7 +65,7 @@ function checkRuntimes(nodes: readonly string[]): void {
     throw new BuildError(
       `The folders have Node.js ${found.join(' and ')}. Name one for x64 and one for arm64, with the same version.`,
     );
-  for (const runtime of runtimes) runtimeLicenses(runtime);
+  for (const runtime of runtimes) runtimeLicenses(runtime, true);
 }
 
 function buildPackages(nodes: readonly string[], work: string, folder: string): void {

@@ -15,14 +15,15 @@ interface CondaPackage {
   readonly link?: { readonly source: string };
 }
 
-export function runtimeLicenses(runtime: Runtime): Licenses {
-  const licenses = existsSync(join(runtime.prefix, 'conda-meta')) ? ofConda(runtime) : ofFolders(runtime);
+/** Only packages that are not published may lack the text of Node.js's own licence. */
+export function runtimeLicenses(runtime: Runtime, isPublished: boolean = false): Licenses {
+  const licenses = existsSync(join(runtime.prefix, 'conda-meta')) ? ofConda(runtime) : ofFolders(runtime, isPublished);
   // Debian's files and conda's GCC only refer to the widely used licences.
   for (const [, name = ''] of [...licenses.values()]
     .join('\n')
     .matchAll(/(?:common-licenses\/|^Licence: )([\w.-]*?\w)(?:\.0-only|(?![\w-]|\.\w))/gm)) {
-    const file = [runtime.prefix, '/usr'].map((prefix) => join(prefix, 'share/common-licenses', name)).find(existsSync);
-    if (file !== undefined) licenses.set(name, textOf(file));
+    const file = join('/usr/share/common-licenses', name);
+    if (existsSync(file)) licenses.set(name, textOf(file));
   }
   return licenses;
 }
@@ -53,46 +54,25 @@ function ofConda({ prefix, program, libraries }: Runtime): Licenses {
   return licenses;
 }
 
-function ofFolders({ prefix, version, libraries, modules }: Runtime): Licenses {
-  const documents = join(prefix, 'share/doc');
-  const packages = existsSync(documents) ? readdirSync(documents) : [];
-  const licenses: Licenses = new Map();
-  const add = (name: string, candidates: readonly string[]): void => {
-    const file = candidates.find(existsSync);
-    if (file === undefined)
-      throw new BuildError(
-        `The licence of ${name} is missing in ${prefix}. With --node DIR, name a complete copy of Node.js.`,
-      );
-    licenses.set(name, textOf(file));
-  };
-  const copyrightOf = (name: string): string => join(documents, name, 'copyright');
-  const own = [join(prefix, 'LICENSE'), copyrightOf('nodejs'), join(documents, 'node/LICENSE')].find(existsSync);
+function ofFolders({ prefix, version, libraries }: Runtime, isPublished: boolean): Licenses {
+  const missing = (name: string): BuildError =>
+    new BuildError(`The licence of ${name} is missing in ${prefix}. Name a complete copy of Node.js.`);
+  const places = ['LICENSE', 'share/doc/nodejs/copyright', 'share/doc/node/LICENSE'];
+  const own = places.map((place) => join(prefix, place)).find(existsSync);
+  if (own === undefined && isPublished) throw missing(`Node.js ${version}`);
   // An official build that was installed into /usr/local has often lost that file.
   const address = `https://github.com/nodejs/node/blob/v${version}/LICENSE`;
   if (own === undefined)
     console.error(
       `${prefix} lacks the licence of Node.js, so the packages only refer to it. Do not pass them on to others.`,
     );
-  licenses.set(`Node.js ${version}`, own === undefined ? `The licence is at ${address}` : textOf(own));
+  const licenses = new Map([[`Node.js ${version}`, own === undefined ? `The licence is at ${address}` : textOf(own)]]);
   for (const name of libraries.keys()) {
-    const ofMachine = name in compilerLibraries ? [`/usr/share/doc/${compilerLibraries[name]}/copyright`] : [];
-    add(name, [...packages.filter((owner) => isPackageOf(name, owner)).map(copyrightOf), ...ofMachine]);
-  }
-  for (const path of modules.keys()) {
-    const name = `node-${path.split('/')[4]?.replace(/^acorn-.*/, 'acorn')}`;
-    add(name, [copyrightOf(name)]);
+    const file = `/usr/share/doc/${compilerLibraries[name]}/copyright`;
+    if (!(name in compilerLibraries && existsSync(file))) throw missing(name);
+    licenses.set(name, textOf(file));
   }
   return licenses;
-}
-
-/** An unpacked root has no package database, but Debian names a library's package after it and its version. */
-function isPackageOf(library: string, debianPackage: string): boolean {
-  const expected = (compilerLibraries[library] ?? library)
-    .replace(/^libz\.so\.1$/, 'zlib1g')
-    .replace(/^libcrypto\./, 'libssl.')
-    .replace(/^(libicu|libbrotli)\w+/, '$1');
-  const plain = (name: string): string => name.replace(/\.so\.|-|t64$/g, '');
-  return plain(expected) === plain(debianPackage);
 }
 
 function textOf(file: string): string {

@@ -1,5 +1,5 @@
 /** Copies a runtime into the staged files, and corrects the absolute paths that were compiled into it. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { privateNode } from '../layout.ts';
 import { BuildError, write } from '../tools.ts';
@@ -9,13 +9,7 @@ import type { Binary, Runtime } from './runtime.ts';
 const runtimeFolder: string = join(privateNode, '../..');
 
 export function copyRuntime(runtime: Runtime, tree: string): void {
-  const paths: [from: string, to: string][] = condaPaths(runtime);
-  for (const [index, [path, file]] of [...runtime.modules].entries()) {
-    const name = `/js/${index}.js`;
-    write(join(tree, runtimeFolder, name), readFileSync(file));
-    // The program may have the length of the path as a constant, so slashes fill it up.
-    paths.push([path, runtimeFolder.padEnd(path.length - name.length, '/') + name]);
-  }
+  const paths = condaPaths(runtime);
   const program = relocated(runtime.program, paths);
   if (runtime.libraries.size > 0) searchOwnLibraries(program, runtime.program.elf);
   write(join(tree, privateNode), program, 0o755);

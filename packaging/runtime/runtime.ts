@@ -1,6 +1,6 @@
 /**
- * Examines the Node.js that a package will include: an official build, a conda environment, or Debian's packages,
- * installed or unpacked. It only reads the files, because they may be for another architecture.
+ * Examines the Node.js that a package will include: an official build or a conda environment.
+ * It only reads the files, because they may be for another architecture.
  */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -28,8 +28,6 @@ export interface Runtime {
   readonly program: Binary;
   /** The libraries to include, by the names under which the loader looks for them. */
   readonly libraries: ReadonlyMap<string, Binary>;
-  /** The parts of Node.js that Debian's build reads at its start: their files, by the paths in the program. */
-  readonly modules: ReadonlyMap<string, string>;
 }
 
 /** By ELF's number of the machine. */
@@ -44,16 +42,15 @@ export const compilerLibraries: Readonly<Record<string, string>> = {
   'libgcc_s.so.1': 'libgcc-s1',
   'libstdc++.so.6': 'libstdc++6',
 };
-const advice: string =
-  'With --node DIR, name an unpacked Linux build from nodejs.org, a conda environment or an unpacked Debian root.';
+const advice: string = 'With --node DIR, name an unpacked Linux build from nodejs.org, or a conda environment.';
 
 export const compareVersions = (one: string, other: string): number =>
   one.localeCompare(other, 'en', { numeric: true });
 
 /** `path` is a folder or the program itself. */
 export function readRuntime(path: string, oldestVersion: string): Runtime {
-  const file = [join(path, 'usr/bin/node'), join(path, 'bin/node'), join(path, 'node'), path].find(isFile);
-  if (file === undefined) throw new BuildError(`${path} has neither bin/node nor usr/bin/node. ${advice}`);
+  const file = [join(path, 'bin/node'), join(path, 'node'), path].find(isFile);
+  if (file === undefined) throw new BuildError(`${path} has no bin/node. ${advice}`);
   const program = readBinary(file);
   const architecture = architectures[program.elf.machine];
   if (architecture === undefined) throw new BuildError(`${file} is neither for x86-64 nor for arm64. ${advice}`);
@@ -70,7 +67,7 @@ export function readRuntime(path: string, oldestVersion: string): Runtime {
     );
   if (libraries.size > 0 && !findsOwnLibraries(program) && program.elf.spare === undefined)
     throw new BuildError(`${file} finds its libraries only in the system's folders, so it cannot be moved. ${advice}`);
-  return { version, architecture, prefix, program, libraries, modules: modulesOf(text, prefix) };
+  return { version, architecture, prefix, program, libraries };
 }
 
 export function readBinary(file: string): Binary {
@@ -97,19 +94,16 @@ export function systemNeeds({ program, libraries }: Runtime, nativeModules: read
 }
 
 function librariesOf(program: Binary, prefix: string, { kernel }: Architecture): Map<string, Binary> {
-  const folders = [`lib/${kernel}-linux-gnu`, `../lib/${kernel}-linux-gnu`, 'lib64', 'lib'];
   const found = new Map<string, Binary>();
   const visit = (user: Binary): void => {
     for (const name of user.elf.needs.keys()) {
       if (ofGlibc.test(name) || found.has(name)) continue;
       // A minimal system has the compiler's other libraries, but "dpkg -i" could not install this one.
       const isAdded = name === 'libatomic.so.1' && program.elf.spare !== undefined;
-      const places = isAdded
-        ? [`/usr/lib/${kernel}-linux-gnu`, `/usr/${kernel}-linux-gnu/lib`]
-        : folders.map((folder) => join(prefix, folder));
+      const places = isAdded ? [`/usr/lib/${kernel}-linux-gnu`, `/usr/${kernel}-linux-gnu/lib`] : [join(prefix, 'lib')];
       const file = places.map((folder) => join(folder, name)).find(isFile);
       if (name in compilerLibraries && (file === undefined || !(isAdded || findsOwnLibraries(program)))) continue;
-      if (file === undefined) throw missing(name, prefix);
+      if (file === undefined) throw new BuildError(`Node.js needs ${name}, which is missing in ${prefix}. ${advice}`);
       const library = readBinary(file);
       if (library.elf.machine !== program.elf.machine)
         throw new BuildError(`${file} is for another architecture than ${program.file}. ${advice}`);
@@ -119,20 +113,6 @@ function librariesOf(program: Binary, prefix: string, { kernel }: Architecture):
   };
   visit(program);
   return found;
-}
-
-function modulesOf(text: string, prefix: string): Map<string, string> {
-  const found = new Map<string, string>();
-  for (const [path] of text.matchAll(/\/usr\/share\/nodejs\/[\w@./-]+\.[cm]?js\b/g)) {
-    const file = join(prefix, path.slice('/usr'.length));
-    if (!isFile(file)) throw missing(path, prefix);
-    found.set(path, file);
-  }
-  return found;
-}
-
-function missing(name: string, prefix: string): BuildError {
-  return new BuildError(`Node.js needs ${name}, which is missing in ${prefix}. Unpack all of its dependencies there.`);
 }
 
 /** LD_LIBRARY_PATH is no alternative, because the agents and their services would inherit it. */

@@ -4,7 +4,7 @@
  * copy is kept for the next run.
  */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { withKey } from '../../../packaging/repository/key.ts';
 import { filesBelow, write } from '../../../packaging/tools.ts';
@@ -38,13 +38,17 @@ function temporaryCheckout(): string {
 
 /** The key has a passphrase, a signing subkey and CRLF. */
 function buildRelease(): void {
-  const nodes = [join(arm64Files(), 'root'), process.execPath];
+  // The installed Node.js may lack its licence, which is the same for both architectures.
+  const [arm64, x64] = [join(arm64Files(), 'root'), mkdtempSync('/var/tmp/pairbeat-node-')];
+  process.on('exit', () => rmSync(x64, { recursive: true, force: true }));
+  cpSync(process.execPath, join(x64, 'bin/node'));
+  cpSync(join(arm64, 'LICENSE'), join(x64, 'LICENSE'));
   const passphrase = "a test's passphrase";
   const key = createKey({ passphrase, hasSigningSubkey: true });
   mkdirSync(checkout, { recursive: true });
   prepareCheckout(checkout);
   console.error('Building the release (npm run release).');
-  const built = runRelease(checkout, [tag, ...nodes], {});
+  const built = runRelease(checkout, [tag, arm64, x64], {});
   assert.equal(built.status, 0, built.stderr);
   const { status, stdout, stderr } = runSigning(checkout, {
     PAIRBEAT_SIGNING_KEY: key.replaceAll('\n', '\r\n'),

@@ -1,6 +1,6 @@
-/** Reads and copies small ELF files that are arranged like the three kinds of Node.js installation. */
+/** Reads and copies small ELF files that are arranged like the two kinds of Node.js installation. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { privateNode } from '../../../packaging/layout.ts';
@@ -53,19 +53,6 @@ function copyOf(runtime: Runtime): string {
 const read = (folder: string): Runtime => readRuntime(folder, '20.19');
 const text = 'node.js/v22.3.0';
 const runpath = '$ORIGIN/../lib';
-const acorn = '/usr/share/nodejs/acorn/dist/acorn.js';
-const debianRoot = (): string =>
-  folderWith({
-    'usr/bin/node': elf({ machine: 183, needs: ['libnode.so.127'], runpath, glibc: '2.4' }),
-    'usr/lib/aarch64-linux-gnu/libnode.so.127': elf({ machine: 183, needs: ['libuv.so.1'], text: `${text}\0${acorn}` }),
-    'usr/lib/aarch64-linux-gnu/libuv.so.1': elf({ machine: 183, glibc: '2.38' }),
-    [acorn]: 'the parser',
-    'usr/share/doc/nodejs/copyright': 'of node',
-    'usr/share/doc/libnode127/copyright': 'of libnode',
-    'usr/share/doc/libuv1t64/copyright': 'See /usr/share/common-licenses/Apache-2.0.',
-    'usr/share/doc/node-acorn/copyright': 'of acorn',
-    'usr/share/common-licenses/Apache-2.0': 'of Apache',
-  });
 
 it('reads the running Node.js', () => {
   expect(readBinary(process.execPath).elf.needs.get('libc.so.6')).toContainEqual(expect.stringMatching(/^GLIBC_2\./));
@@ -91,28 +78,25 @@ it('the copy of the running Node.js starts, and takes no libatomic from the syst
   expect(maps).not.toMatch(/linux-gnu\/libatomic/);
 });
 
-it('a Debian root gives its architecture, the newest glibc that any library needs, and every licence', () => {
-  const runtime = read(debianRoot());
-  expect(runtime.architecture.debian).toBe('arm64');
-  expect(systemNeeds(runtime, [])).toEqual({ glibc: '2.38', libraries: [] });
-  expect([...runtimeLicenses(runtime).keys()]).toEqual([
-    'Node.js 22.3.0',
-    'libnode.so.127',
-    'libuv.so.1',
-    'node-acorn',
-    'Apache-2.0',
-  ]);
+it('a release refuses an official build without its licence file', () => {
+  const check = (files: object) => () =>
+    runtimeLicenses(read(folderWith({ 'bin/node': elf({ text }), ...files })), true);
+  expect(check({})).toThrow('The licence of Node.js 22.3.0 is missing');
+  expect(check({ LICENSE: 'terms' })).not.toThrow();
 });
 
-it("the copy of Debian's Node.js uses its own modules and libraries, not those of an installed one", () => {
-  const tree = copyOf(read(debianRoot()));
-  const path =
-    readFileSync(join(tree, privateNode, '../../lib/libnode.so.127'), 'latin1')
-      .split('\0')
-      .at(-2) ?? '';
-  expect(path).toMatch(/^\/usr\/lib\/pairbeat\//);
-  expect(readFileSync(join(tree, path), 'utf8')).toBe('the parser');
-  const program = readBinary(join(tree, privateNode));
+it('a shared build gives its architecture and the newest glibc that it needs, and its copy uses its own libraries', () => {
+  const runtime = read(
+    folderWith({
+      'bin/node': elf({ machine: 183, needs: ['libnode.so.127'], runpath, glibc: '2.4' }),
+      'lib/libnode.so.127': elf({ machine: 183, needs: ['libuv.so.1'], text }),
+      'lib/libuv.so.1': elf({ machine: 183, glibc: '2.38' }),
+    }),
+  );
+  expect(runtime.architecture.debian).toBe('arm64');
+  expect(systemNeeds(runtime, [])).toEqual({ glibc: '2.38', libraries: [] });
+  expect(() => runtimeLicenses(runtime)).toThrow('licence of libnode.so.127 is missing');
+  const program = readBinary(join(copyOf(runtime), privateNode));
   expect(program.bytes.readUInt32LE(program.elf.searchPath?.tagOffset)).toBe(15);
 });
 
@@ -131,7 +115,8 @@ it("the copy of conda's OpenSSL reads nothing from the environment's folder", ()
 });
 
 it.each<[string, Record<string, string | Buffer>]>([
-  ['neither bin/node', {}],
+  ['has no bin/node', {}],
+  ['needs libuv.so.1, which is missing', { 'bin/node': elf({ text, needs: ['libuv.so.1'] }) }],
   ['not a 64-bit Linux binary', { 'bin/node': '#!/bin/sh\n' }],
   ['is damaged', { 'bin/node': elf({ text }).subarray(0, 100) }],
   ['is not Node.js', { 'bin/node': elf({}) }],
@@ -145,14 +130,4 @@ it.each<[string, Record<string, string | Buffer>]>([
   ],
 ])('refuses a runtime: %s', (message, files) => {
   expect(() => read(folderWith(files))).toThrow(message);
-});
-
-it.each([
-  ['usr/lib/aarch64-linux-gnu/libuv.so.1', 'needs libuv.so.1, which is missing'],
-  [acorn, `needs ${acorn}, which is missing`],
-  ['usr/share/doc/libuv1t64/copyright', 'licence of libuv.so.1 is missing'],
-])('refuses a Debian root without %s', (file, message) => {
-  const folder = debianRoot();
-  rmSync(join(folder, file));
-  expect(() => runtimeLicenses(read(folder))).toThrow(message);
 });
