@@ -42,6 +42,7 @@ export const findingCodes = {
   failingCheck: 'check',
   rehearsal: 'rehearsal',
   acceptedGaps: 'accepted-gaps',
+  exemptProject: 'exempt-project',
   openPage: 'open-page',
   plainVolume: 'plain-volume',
   plainDatabase: 'plain-database',

@@ -11,6 +11,7 @@ export const featureNames = {
   database: 'TLS for PostgreSQL',
   web: "the sign-in for the web page's status and metrics",
   volumes: 'the encryption of volumes on a shared network',
+  mounts: 'the check of Compose mounts',
 } as const;
 
 export type Feature = keyof typeof featureNames;

@@ -65,6 +65,8 @@ export function upgradeReport(
   // A node publishes a setting only after a command has chosen it.
   const isChosen = (name: string): boolean => attributes.hidden.has(name) || attributes.peerHidden.has(name);
   const units = servicesOf(node).flatMap(({ unit }) => unit ?? []);
+  const hasFinding = (code: string): boolean =>
+    readiness?.some(({ findings }) => findings.some((one) => one.code === code)) === true;
   const isLacking: Record<Feature, boolean> = {
     guard: unitGuard?.isChosen === false && !unitGuard.isOn,
     health: !isChosen(settingAttribute),
@@ -80,8 +82,9 @@ export function upgradeReport(
     mail: configuration?.alerting.isUnverifiedByDefault === true,
     // A manager of release 1.3.0 does not report this.
     database: nodes.some(({ published }) => managersOf(node, published).some(({ isPlain = true }) => isPlain)),
-    web: readiness?.some(({ findings }) => findings.some(({ code }) => code === findingCodes.openPage)) === true,
-    volumes: readiness?.some(({ findings }) => findings.some(({ code }) => code === findingCodes.plainVolume)) === true,
+    web: hasFinding(findingCodes.openPage),
+    volumes: hasFinding(findingCodes.plainVolume),
+    mounts: hasFinding(findingCodes.exemptProject),
   };
   const lacks = (Object.keys(isLacking) as Feature[]).filter((feature) => isLacking[feature]);
   const outdated = nodes.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])).sort();

@@ -125,10 +125,15 @@ async function findingsOf(one: Survey, context: CheckContext, show: typeof showU
       level: 'note',
       text: `The images and the health of ${unit} are not checked, because ${workload.refusal}.`,
     });
+  const isEarlier = workload.kind === 'generated' && isExempt(project?.name);
+  if (isEarlier) {
+    const text = `${unit} starts without a check of its mounts, because an earlier release wrote it. Run "pairbeat upgrade".`;
+    findings.push({ code: findingCodes.exemptProject, resource, level: 'note', text });
+  }
   const source = workload.kind === 'generated' && one.project && untrustedSource(one.project);
   if (source) {
     const text = `${unit} mounts a path into a container, but ${rootRisk(source)}. Let only root change that folder.`;
-    findings.push({ resource, level: isExempt(project?.name) ? 'warning' : 'blocker', text });
+    findings.push({ resource, level: isEarlier ? 'warning' : 'blocker', text });
   }
   if (one.containers === undefined)
     findings.push({ resource, level: 'note', text: 'Docker is stopped, so its images are not checked.' });

@@ -6,8 +6,14 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { hasSystemd } from '../../../io/agents/unit-drop-in.ts';
 import { productFile } from '../../../io/system/product-files.ts';
-import { composeOf, sourcesRule, unitProgram } from '../../../readiness/containers/compose-file.ts';
-import { ask, type Container, findImage, readProject } from '../../../readiness/containers/engine.ts';
+import {
+  composeOf,
+  rootRisk,
+  sourcesRule,
+  unitProgram,
+  untrustedSource,
+} from '../../../readiness/containers/compose-file.ts';
+import { ask, type Container, findImage, type Project, readProject } from '../../../readiness/containers/engine.ts';
 import { engineHost, stopStrays } from '../../../readiness/containers/strays.ts';
 import { isDockerStopped } from '../../../readiness/containers/workload.ts';
 import { entriesOf, expandWildcards, textOf } from '../../../readiness/units/unit-files.ts';
@@ -122,6 +128,40 @@ export const writeUnit = (run: RunProgram, unitDir: string, project: NewProject)
     await disarm(managed(project.name, project.file));
     return runEach(run, [reload]);
   });
+
+const generatedIn = (unitDir: string): Omit<NewProject, 'former'>[] =>
+  entriesOf(unitDir).flatMap((unit) => generated(unitDir, unit) ?? []);
+
+/** Reads the projects by the rules for a new one. A passive host lacks the file of a project on a volume. */
+export async function readProjects(unitDir: string): Promise<Result<Record<string, Project>>> {
+  const projects: Record<string, Project> = {};
+  for (const { name, file } of generatedIn(unitDir).filter(({ file }) => existsSync(file))) {
+    const read = await attempt(file, async () => success(await readProject((args) => composeOf(file)(args, 60_000))));
+    if (!read.ok) return read;
+    projects[name] = read.value;
+  }
+  return success(projects);
+}
+
+/** Adds `sourcesRule` to each unit that lacks it, unless that unit would then not start. */
+export async function endExemptions(
+  run: RunProgram,
+  unitDir: string,
+  projects: Readonly<Record<string, Project>>,
+): Promise<Result<void>> {
+  for (const { name, file } of generatedIn(unitDir).filter(({ isExempt }) => isExempt)) {
+    const ended = await attempt(file, () => {
+      if (projects[name] === undefined) throw new Error('neither host has that file now');
+      const source = untrustedSource(projects[name]);
+      if (source !== undefined) throw new Error(rootRisk(source));
+      const unit = join(unitDir, unitNameOf(name));
+      replaceDurably(unit, textOf(unit).replace('\n', `\n${sourcesRule}\n`), 0o644);
+      return runEach(run, [reload]);
+    });
+    if (!ended.ok) return ended;
+  }
+  return done;
+}
 
 /** Stops the containers that were started without their unit, or that its stop has left running. */
 export function stopEarlierContainers(unitDir: string, unit: string, runDir = ''): Promise<Result<void>> {

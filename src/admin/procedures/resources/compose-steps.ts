@@ -1,8 +1,9 @@
-/** The steps of `pairbeat add service` and `remove` for a Compose project. */
+/** The steps of `pairbeat add service`, `remove` and `upgrade` for a Compose project. */
 
 import { mayBeGenerated } from '../../../core/base/compose-unit.ts';
 import { success } from '../../../core/base/result.ts';
-import { releaseUnit, undoUnit, writeUnit } from '../init/compose-unit.ts';
+import type { Project } from '../../../readiness/containers/engine.ts';
+import { endExemptions, readProjects, releaseUnit, undoUnit, writeUnit } from '../init/compose-unit.ts';
 import type { NewProject } from '../init/host.ts';
 import { runProgram } from '../init/systemd.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
@@ -14,6 +15,8 @@ interface ComposeSteps {
   readonly write: NodeStep<NewProject>;
   readonly undo: NodeStep<NewProject, boolean>;
   readonly release: NodeStep<{ readonly unit: string }, boolean>;
+  readonly readProjects: NodeStep<object, Record<string, Project>>;
+  readonly endExemptions: NodeStep<{ readonly projects: Record<string, Project> }>;
 }
 
 export const composeSteps: StepTable<ComposeSteps> = {
@@ -22,6 +25,8 @@ export const composeSteps: StepTable<ComposeSteps> = {
     write: (project) => writeUnit(runProgram, unitDir, project),
     undo: (project) => undoUnit(runProgram, unitDir, project),
     release: ({ unit }) => releaseUnit(runProgram, unitDir, unit),
+    readProjects: () => readProjects(unitDir),
+    endExemptions: ({ projects }) => endExemptions(runProgram, unitDir, projects),
   }),
 };
 

@@ -8,7 +8,9 @@ import { setUnitGuard } from '../../unit-guard.ts';
 import { addAlertTask } from '../alerts/tasks.ts';
 import { encryptDatabases } from '../postgresql/encrypt.ts';
 import { readSetting, replaceSetting } from '../rehearsal/setting.ts';
+import { composeSteps } from '../resources/compose-steps.ts';
 import { runTask, type TaskParts } from '../runner/run-task.ts';
+import { onBoth } from '../runner/running-pair.ts';
 import { encryptVolumes } from '../volume/encrypt.ts';
 import { makePrivate } from '../web/lifecycle.ts';
 import { localNode } from '../witness/local-node.ts';
@@ -91,5 +93,15 @@ export const featureSteps: Readonly<Record<Feature, FeatureStep>> = {
     effect:
       'IPsec protects their replication after a test, which slows large writes. firewalld and ufw are opened for ESP. To decline: --skip volumes, and afterwards crm resource param ID set encrypted no',
     turnOn: encryptVolumes,
+  },
+  mounts: {
+    effect:
+      'a Compose project no longer starts while another user can replace the source of a mount, or change a file that it must build. Its containers keep running. To decline: --skip mounts',
+    async turnOn({ pair }) {
+      const read = await onBoth(pair, composeSteps, (steps) => steps.readProjects({}));
+      if (!read.ok) return read;
+      const projects = { ...read.value[0], ...read.value[1] };
+      return onBoth(pair, composeSteps, (steps) => steps.endExemptions({ projects }));
+    },
   },
 };

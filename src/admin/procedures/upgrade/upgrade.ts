@@ -24,7 +24,7 @@ import { awaitStatus, renewAgentHost, renewDaemon, upgradeSteps } from './renew.
 type Check = Promise<Result<Checked<TaskOutcome>>>;
 
 const settleMs = 60_000;
-/** Only the readiness checks find an open page or a plain volume. */
+/** Only the readiness checks find an open page, a plain volume or an exempt Compose unit. */
 const uncheckedText = 'A readiness check did not finish, so more may be left. Repeat the command after these steps.';
 const codes = { interrupted: 'procedure-interrupted', notConfirmed: 'procedure-not-confirmed' } as const;
 

@@ -105,3 +105,8 @@ it.each([
   const { lacks } = report(chosenOff, { [messageAttribute('db')]: message }, inputsWith(true));
   expect(lacks.includes('database')).toBe(isLacking);
 });
+
+it('lacks the check of the mounts while a node has a Compose unit of an earlier release', () => {
+  const readiness = [{ findings: [] }, { findings: [{ code: 'exempt-project' }] }];
+  expect(report(chosenOff, {}, { readiness }).lacks).toEqual(['mounts']);
+});
