@@ -28,10 +28,27 @@ export const sickHostMessages = {
       },
     },
   },
-  'recovery-waits': {
-    what: '"{group}" moves in {minutes} min at the earliest, although {cause}.',
-    meaning: 'Faults have moved it {count} times, so this one probably follows it from host to host.',
-    advice: 'Find the cause on both hosts. To move it now, run "pairbeat cleanup {group}" on {node}.',
+  'recovery-waits': { what: 'The recovery of "{group}" waits, although {cause}.' },
+  'wait-stall': {
+    what: '"{group}" stays on {node} for at least {seconds} s, because {stalled} has had a symptom that may explain this.',
+    advice: 'The wait ends by itself. If it lasts, see the kernel log of {stalled}.',
+  },
+  'wait-restarting': {
+    what: '"{group}" has been restarted on {node}, and has {seconds} s more to recover before it moves.',
+    advice: 'The wait ends by itself.',
+  },
+  'wait-no-better-host': {
+    what: '"{group}" stays on {node}, because {other} {obstacle}[. It is restarted in {restartMinutes} min].',
+    advice: 'Repair it on {node}. It moves by itself once {other} can serve it, which "pairbeat readiness" tests.',
+    values: { obstacle: { absent: 'is not online', unfit: 'could not serve it any better' } },
+  },
+  'wait-cannot-stop': {
+    what: '"{group}" stays on {node}, because no stop would work there, and {other} cannot fence that host.',
+    advice: 'Reboot {node}, so that {other} takes over. "pairbeat fence-status" shows why nothing can fence it.',
+  },
+  'wait-moved-too-often': {
+    what: '"{group}" moves in {minutes} min at the earliest, because faults have moved it {count} times.',
+    advice: 'Find the cause on both hosts. To move it now, run "pairbeat cleanup {group}" on {other}.',
   },
   'recovery-left': {
     what: '"{group}" was moved away from {node}, because {cause}.',

@@ -133,4 +133,6 @@ export interface VerdictReason {
   readonly followsFrom?: string;
   /** Set on the reasons why `canFailOver` is false. */
   readonly blocksFailover?: true;
+  /** Why the service stays where it fails, which `advice` explains. `remainingMs` is absent if time does not end that. */
+  readonly wait?: { readonly reason: string; readonly remainingMs?: number };
 }

@@ -26,7 +26,7 @@ import { alternativesOf, type ListedResource, modelNodes, modelResources } from 
 import { followsFromSickness, sickHostProblem, sickHosts, sicknessBlockers, sicknessOn } from './model-sickness.ts';
 import { withDataBlockers, withheldOutages, withRecord } from './model-withheld.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
-import { recoveryProblems } from './recovery-report.ts';
+import { recoveryProblems, withWaits } from './recovery-report.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
 import type { Troubles } from './trouble-watch.ts';
 
@@ -88,7 +88,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...presentTroubles({ ...inputs, resources: listed })
       .filter(({ problem }) => !isWithheld(problem))
       .map(({ state, problem }) => withCause(reasonOf(state, problem), unpromoted, node)),
-    ...recoveryProblems(node, inputs.nowUs).map((problem) => reasonOf('degraded', problem)),
+    ...recoveryProblems(node).map((problem) => reasonOf('degraded', problem)),
     ...startingUnits(node, listed).map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
@@ -108,7 +108,9 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
       ? [{ ...ofPair, text: `The pair is UNPROTECTED. ${ofPair.text}` }]
       : []),
   ];
-  const reasons = limitedReasons(mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]));
+  const reasons = limitedReasons(
+    withWaits(node, inputs.nowUs, mostSeriousFirst([...found, ...nodeTroubles(inputs, found)])),
+  );
   const resources = listed.map((resource) => ({
     ...resource,
     survivesLossOf: Object.fromEntries(

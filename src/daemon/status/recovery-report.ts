@@ -1,14 +1,18 @@
 /** Shows each wait of the arbiter, with its end and the command that ends it. */
 
 import type { Problem } from '../../core/base/result.ts';
-import { usPerSecond } from '../../core/base/types.ts';
+import { usPerMs, usPerSecond } from '../../core/base/types.ts';
+import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Placement } from '../../core/node/crm-plan.ts';
+import { canFenceLivePeer } from '../../core/node/fencing/sick-peer.ts';
+import { findGroup } from '../../core/node/groups/find-group.ts';
 import { entryOf, nextFailbackUs, nextMoveUs } from '../../core/node/recovery/ledger.ts';
 import { placementsIn } from '../../core/node/recovery/placement.ts';
-import { otherSide, type Service, sides } from '../../core/node/recovery/recovery-state.ts';
+import { type Case, otherSide, type Service, sides } from '../../core/node/recovery/recovery-state.ts';
 import { serviceOf, servicesOf } from '../../core/node/recovery/services.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import { describeWithAdvice } from '../../messages/catalogue.ts';
+import { describe, describeWithAdvice } from '../../messages/catalogue.ts';
+import type { VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, StatusReport } from '../../protocol/status.ts';
 
 const notesMax = 4;
@@ -27,30 +31,86 @@ const pauseOf = (node: NodeState, { id, ledgerKey }: Service, nowUs: number): Pr
 const serviceWith = (node: NodeState, key: string): Service | undefined =>
   servicesOf(node).find(({ ledgerKey, isRole }) => ledgerKey === key && !isRole) ?? serviceOf(node, key);
 
-/** Returns the waits that are reasons of the verdict. */
-export function recoveryProblems(node: NodeState, nowUs: number): Problem[] {
-  const { recovery, options } = node;
-  if (recovery === undefined) return [];
-  const waits = [...recovery.cases.values()].flatMap(({ side, reason, cause, moving }) => {
-    const service = serviceWith(node, serviceOf(node, moving[0] ?? '')?.ledgerKey ?? '');
-    if (reason !== 'moved-too-often' || service === undefined) return [];
-    return [
-      { code: 'recovery-waits', fields: { ...pauseOf(node, service, nowUs), cause, node: options[otherSide(side)] } },
-    ];
+const waitReasons: readonly (string | undefined)[] = [
+  'stall',
+  'restarting',
+  'no-better-host',
+  'cannot-stop',
+  'moved-too-often',
+];
+
+/** Returns the cases in which a service stays where it fails. `cannot-stop` is also the reason of a fencing. */
+const waitsIn = (node: NodeState): (readonly [Case, Service])[] =>
+  [...(node.recovery?.cases.values() ?? [])].flatMap((one) => {
+    const service = serviceWith(node, serviceOf(node, one.moving[0] ?? '')?.ledgerKey ?? '');
+    const isFencing = one.reason === 'cannot-stop' && canFenceLivePeer(node);
+    return service !== undefined && waitReasons.includes(one.reason) && !isFencing ? [[one, service] as const] : [];
   });
-  const left = [...recovery.ledger].flatMap(([key, { left }]) => {
+
+/** Returns whether the reason reports the trouble of this case. */
+function reports(
+  node: NodeState,
+  { source, cause, moving }: Case,
+  { state, code, subject, text }: VerdictReason,
+): boolean {
+  if (source === 'host') return code === 'host-sick';
+  if (source === 'check') return text.includes(cause.replace(/^the | \(.*/gs, ''));
+  const names = (serviceOf(node, moving[0]!)?.keys ?? []).flatMap((key) => [
+    instanceOf(key),
+    ...(findGroup(node, key)?.configuration.resources.map(({ written }) => written) ?? []),
+  ]);
+  return code === 'agent-finding' && state === 'down' && names.includes(subject ?? '');
+}
+
+/**
+ * Adds each wait to the reason that reports its trouble, or else as a reason of its own. The code and the text of a reason
+ * stay as they are, because scripts and alerts recognize it by them.
+ */
+export function withWaits(node: NodeState, nowUs: number, found: readonly VerdictReason[]): VerdictReason[] {
+  const reasons = [...found];
+  for (const [one, service] of waitsIn(node)) {
+    const { side, source, cause, reason = '', waitsUntilUs } = one;
+    const [here, other] = [node.options[side], node.options[otherSide(side)]];
+    const endUs = reason === 'moved-too-often' ? nextMoveUs(node, service.ledgerKey) : waitsUntilUs;
+    const remainingMs = Math.max(0, Math.round(((endUs ?? nowUs) - nowUs) / usPerMs));
+    const fields = {
+      ...pauseOf(node, service, nowUs),
+      ...{ cause, node: here, other, stalled: source === 'host' ? other : here },
+      seconds: Math.max(1, Math.ceil(remainingMs / 1000)),
+      restartMinutes: endUs === undefined ? '' : minutesUntil(endUs, nowUs),
+      obstacle: node.peer.presence === 'up' ? 'unfit' : 'absent',
+    };
+    const wait = { reason, ...(endUs !== undefined && reason !== 'no-better-host' && { remainingMs }) };
+    const advice = describeWithAdvice({ code: `wait-${reason}`, fields });
+    const at = reasons.findIndex((each) => each.wait === undefined && reports(node, one, each));
+    const code = 'recovery-waits';
+    const known = reasons[at];
+    if (known === undefined)
+      reasons.push({
+        state: 'degraded',
+        code,
+        subject: service.id,
+        text: describe({ code, fields }).what,
+        advice,
+        wait,
+      });
+    // The advice of the other sources would promise a move.
+    else reasons[at] = { ...known, wait, advice: source === 'check' ? `${advice} ${known.advice}`.trim() : advice };
+  }
+  return reasons;
+}
+
+/** Returns the nodes to which a service does not return before a cleanup. */
+export const recoveryProblems = (node: NodeState): Problem[] =>
+  [...(node.recovery?.ledger ?? [])].flatMap(([key, { left }]) => {
     const group = serviceWith(node, key)?.id;
     return left && group ? [{ code: 'recovery-left', fields: { group, node: left.node, cause: left.cause } }] : [];
   });
-  return [...waits, ...left];
-}
 
 /** Returns the waits during which everything works. */
 export function recoveryNotes(node: NodeState, nowUs: number): Pick<StatusReport, 'recoveryNotes'> {
   if (node.recovery === undefined) return {};
-  const shown = recoveryProblems(node, nowUs).flatMap(({ code, fields }) =>
-    code === 'recovery-waits' ? fields['group'] : [],
-  );
+  const shown = waitsIn(node).flatMap(([{ reason }, { id }]) => (reason === 'moved-too-often' ? id : []));
   const paused = [...node.recovery.ledger.keys()]
     .flatMap((key) => (nowUs < nextFailbackUs(node, key) && serviceWith(node, key)) || [])
     .filter(({ id }) => !shown.includes(id))

@@ -225,8 +225,9 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       for (const node of nodeNames)
         expect((await statusOn(pair, node)).cluster?.verdict.reasons).toContainEqual(
           expect.objectContaining({
-            text: expect.stringContaining(`"${group}" moves in 9 min at the earliest`),
-            advice: expect.stringContaining(`"pairbeat cleanup ${group}" on node2`),
+            text: 'On node1, it has failedDisk.',
+            advice: expect.stringMatching(`moves in 9 min at the earliest.*"pairbeat cleanup ${group}" on node2`),
+            wait: { reason: 'moved-too-often', remainingMs: expect.closeTo(520_000, -5) },
           }),
         );
       await must(pair, 'cleanup', group);

@@ -12,7 +12,7 @@ import { settleRecovery } from '../../../../../src/core/node/recovery/cases.ts';
 import { complaintsAbout } from '../../../../../src/core/node/recovery/complaint.ts';
 import { countOf, writeEntry } from '../../../../../src/core/node/recovery/ledger.ts';
 import { stopReasonOf } from '../../../../../src/core/node/recovery/placement.ts';
-import { recoveryNotes, recoveryProblems } from '../../../../../src/daemon/status/recovery-report.ts';
+import { recoveryNotes, recoveryProblems, withWaits } from '../../../../../src/daemon/status/recovery-report.ts';
 import { published } from '../../checks/attributes.ts';
 import { nodeWith } from '../node-changes.ts';
 import { type Name, TwoNodes } from '../two-nodes.ts';
@@ -20,7 +20,9 @@ import { type Name, TwoNodes } from '../two-nodes.ts';
 const nodeOf = (pair: TwoNodes, name: Name) => pair.members[name].engine.node;
 const holder = (pair: TwoNodes): Name => (pair.states.startsWith('running') ? 'node1' : 'node2');
 const problems = (pair: TwoNodes, name: Name): string[] =>
-  recoveryProblems(nodeOf(pair, name), nodeOf(pair, name).nowUs).map(({ code }) => code);
+  [...withWaits(nodeOf(pair, name), nodeOf(pair, name).nowUs, []), ...recoveryProblems(nodeOf(pair, name))].map(
+    ({ code }) => code,
+  );
 const settled = (): TwoNodes => TwoNodes.settled({ autoFailback: true });
 
 function set(pair: TwoNodes, node: Name, name: string, value: object | undefined): TwoNodes {
