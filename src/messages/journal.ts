@@ -82,11 +82,11 @@ export const journalMessages = {
   },
   'moment-lost': { what: '{records} records were not written: the disk was full or too slow.' },
   'history-failover': {
-    what: '{kind} {from}: {result} after {ms} ms[, {protection}][ ({phases})].',
+    what: '{kind} {from}: {result} after {ms} ms[, {protection}][ ({phases})][, because {cause}].',
     values: {
       kind: {
         crash: 'Failover after the silence of',
-        failure: 'Failover after a resource failure on',
+        failure: 'Failover after a failure on',
         standby: 'Handover from',
         stop: 'Handover at the shutdown of',
         start: 'Start of',

@@ -7,7 +7,7 @@
  */
 import { maskData } from '../core/base/secret.ts';
 import type { ConfigurationReport, TimelineReport } from './schemas.ts';
-import type { StatusReport } from './status.ts';
+import type { FailoverReport, StatusReport } from './status.ts';
 
 interface Reader {
   readonly isOperator: boolean;
@@ -36,6 +36,7 @@ export function statusFor({ isOperator }: Reader, complete: StatusReport): Statu
   return {
     ...visible,
     ...publicModel(visible),
+    ...(status.lastFailover && { lastFailover: publicFailover(status.lastFailover) }),
     groups: status.groups.map((group) => ({
       ...group,
       resources: group.resources.map(withoutArguments),
@@ -118,8 +119,12 @@ export function configurationFor({ isOperator }: Reader, complete: Configuration
 export function timelineFor({ isOperator }: Reader, complete: TimelineReport): TimelineReport {
   const report = maskData(complete);
   if (isOperator) return report;
-  return { ...report, entries: report.entries.map((entry) => ({ ...entry, text: firstSentence(entry.text) })) };
+  const entries = report.entries.map((entry) => ({ ...entry, text: firstSentence(entry.text) }));
+  return { ...report, entries, failovers: report.failovers.map(publicFailover) };
 }
+
+const publicFailover = (failover: FailoverReport): FailoverReport =>
+  failover.cause === undefined ? failover : { ...failover, cause: failover.cause.replace(checkOutput, '$1') };
 
 /** Hides a resource's arguments, except for addresses and systemd units, which every user can see anyway. */
 function withoutArguments(resource: string): string {

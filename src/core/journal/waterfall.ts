@@ -3,11 +3,12 @@
  * the daemon's recording of its events. The recorder feeds it for `pairbeat status`, and `pairbeat timeline` uses it
  * too. The phases are consecutive:
  *
- *  detect    from the last keepalive until silence is declared (zero in a handover)
+ *  detect    from the last keepalive until silence is declared, or from the first sign of a trouble until the decision
+ *            to move (zero in a handover)
  *  decide    until the first fence attempt or start
  *  fence     until the fence device confirms (zero without fencing)
  *  lease     until the lease of the peer has ended (listed only if the takeover waited for that, with a witness)
- *  stop      until the giving node has stopped the groups (only in a handover)
+ *  stop      until the giving node has stopped the groups (zero after a crash or a fencing)
  *  start     until every started resource serves
  *  announce  until the last address is announced (zero if that happened during its start)
  *
@@ -20,21 +21,23 @@
  */
 
 import type { Microseconds } from '../base/types.ts';
-import type { FailoverRecord } from '../node/milestones.ts';
+import type { FailoverRecord, Move, Trouble } from '../node/milestones.ts';
 import { decodeOwnership } from '../node/ownership/state-letters.ts';
 import type { JournalRecord } from './records.ts';
 
 export interface FailoverReport {
   /**
-   * `failure`: a group failed on the peer, and this node took it over. `crash`: the peer fell silent. `standby`: a
+   * `failure`: a group or its host failed, and the group moved. `crash`: the peer fell silent. `standby`: a
    * handover on request. `stop`: a handover for a shutdown. `start`: this daemon started.
    */
   readonly kind: 'crash' | 'standby' | 'stop' | 'start' | 'failure';
   /** The node that fell silent or gave the groups up. For a `start`, it is the node that booted. */
   readonly from: string;
+  /** What was wrong in a `failure`, as a clause. Earlier releases lack it. */
+  readonly cause?: string;
   readonly agoMs: number;
   readonly groups: readonly string[];
-  /** The times in milliseconds since the last keepalive, the handover request or the daemon's start. */
+  /** The times in milliseconds since the last keepalive, the first sign of the cause, the handover request or the daemon's start. */
   readonly phases: readonly { readonly name: PhaseName; readonly startMs: number; readonly endMs: number }[];
   /** `UNPROTECTED` if any start happened without fencing, otherwise `PROTECTED`. Empty if nothing was started. */
   readonly protection: string;
@@ -51,6 +54,9 @@ export interface Episode {
   /** The time from which the phases are measured. */
   readonly zeroUs: Microseconds;
   readonly silentUs?: Microseconds;
+  readonly trouble?: Trouble;
+  /** When a group last began to start or to run on its new node. The giving node knows no more of the starts. */
+  readonly arrivedUs?: Microseconds;
   readonly fence?: { readonly startedUs: Microseconds; readonly finishedUs: Microseconds };
   readonly leaseEndedUs?: Microseconds;
   /** The time at which the giving node of a handover had stopped its groups. */
@@ -94,7 +100,7 @@ export function observe(episodes: readonly Episode[], record: JournalRecord): re
   const current = episodes.at(-1);
   if (current === undefined) return episodes;
   // With a long deadtime, the wait for the lease is longer than the quiet time.
-  const isAwaited = record.kind === 'peerLeaseEnded' && !happened(current);
+  const isAwaited = (record.kind === 'peerLeaseEnded' && !happened(current)) || record.kind === 'moved';
   if (record.us - current.lastUs > quietUs && !isAwaited) return episodes;
   const next = continuedBy(current, record as FailoverRecord);
   return next === current ? episodes : [...episodes.slice(0, -1), next];
@@ -129,7 +135,14 @@ function openedBy(record: FailoverRecord, current: Episode | undefined): Episode
         { ...opened, kind: 'failure', from: record.peer ?? current?.from ?? '', zeroUs: record.us },
         record,
       );
+    case 'moved': {
+      // A group that had been stopped on purpose has not moved.
+      if (includesMove(current, record) || (!record.trouble && record.us - record.releasedUs > quietUs))
+        return undefined;
+      return continuedBy({ ...opened, kind: 'standby', from: record.from, zeroUs: record.leftUs }, record);
+    }
     case 'givenUp':
+      if (current?.trouble && current.from === record.from && current.lastUs >= record.failedUs) return undefined;
       return {
         ...opened,
         kind: 'failure',
@@ -150,6 +163,30 @@ function openedBy(record: FailoverRecord, current: Episode | undefined): Episode
     default:
       return undefined;
   }
+}
+
+/** In a crash or a shutdown, the node has lost all its groups. */
+const isLossOfNode = ({ kind, silentUs }: Episode): boolean => kind === 'stop' || silentUs !== undefined;
+
+/** Returns whether the group has left its node in the episode. A handover may stop its groups slowly. */
+function includesMove(episode: Episode | undefined, { us, from, leftUs, releasedUs }: Move): boolean {
+  if (episode?.from !== from || episode.kind === 'start') return false;
+  // A resource that starts after another one has stopped before it.
+  if (releasedUs < episode.zeroUs) return !isLossOfNode(episode) && us - episode.lastUs < pauseUs;
+  const isStopping = episode.kind === 'stop' || (episode.kind === 'standby' && !happened(episode));
+  return leftUs - episode.lastUs < (isStopping ? quietUs : pauseUs);
+}
+
+/** A trouble is the cause of the silence or the handover with which the episode has begun. */
+function withMove(episode: Episode, { us, leftUs, releasedUs, trouble: found }: Move): Episode {
+  const trouble = episode.trouble ?? found;
+  return {
+    ...episode,
+    lastUs: us,
+    zeroUs: Math.min(episode.zeroUs, found?.sinceUs ?? leftUs),
+    ...(!isLossOfNode(episode) && { releasedUs: Math.max(releasedUs, episode.releasedUs ?? 0) }),
+    ...(trouble && { kind: 'failure', trouble, arrivedUs: us }),
+  };
 }
 
 /** Returns whether the peer has given up the group because it failed there. */
@@ -183,7 +220,11 @@ function continuedBy(episode: Episode, record: FailoverRecord): Episode {
   // is returned unchanged.
   const touched = { ...episode, lastUs: record.us };
   switch (record.kind) {
+    case 'moved':
+      return includesMove(episode, record) ? withMove(episode, record) : episode;
     case 'peerFenced': {
+      // A sick peer is fenced before its silence begins the next episode.
+      if (happened(episode) && episode.kind !== 'crash') return episode;
       const { startedUs, finishedUs, confirmed } = record;
       return confirmed ? { ...touched, fence: { startedUs, finishedUs }, isReconfigured: false } : touched;
     }
@@ -207,7 +248,12 @@ function continuedBy(episode: Episode, record: FailoverRecord): Episode {
       if (record.evidence.kind === 'heldHere' || !isPartOf(episode, record)) return episode;
       episode.starts.set(key(record), { group: record.group });
       const unprotected = episode.unprotected || record.evidence.kind === 'unprotected';
-      return { ...touched, firstStartUs: episode.firstStartUs ?? record.us, unprotected };
+      const { evidence } = record;
+      const fence =
+        evidence.kind === 'peerFenced' && episode.trouble && !episode.fence
+          ? { fence: { startedUs: evidence.requestedUs, finishedUs: record.us } }
+          : {};
+      return { ...touched, ...fence, firstStartUs: episode.firstStartUs ?? record.us, unprotected };
     }
     case 'operationResult':
       return withResult(episode, touched, record);
@@ -248,6 +294,7 @@ function report(episode: Episode, nowUs: Microseconds): FailoverReport {
   return {
     kind: episode.kind,
     from: episode.from,
+    ...(episode.trouble && { cause: episode.trouble.cause }),
     agoMs: Math.round((nowUs - ends.announce) / 1000),
     groups: [...new Set(starts.map(({ group }) => group))].filter((group) => !failed.has(group)),
     phases,
@@ -258,16 +305,16 @@ function report(episode: Episode, nowUs: Microseconds): FailoverReport {
 
 /** Returns the end of each phase. None is earlier than the previous one, whatever the order of the records. */
 function phaseEnds(episode: Episode, starts: readonly Start[]): Readonly<Record<PhaseName, Microseconds>> {
-  const { zeroUs, silentUs, fence, leaseEndedUs, releasedUs, firstStartUs } = episode;
-  const handover = episode.kind === 'standby' || episode.kind === 'stop';
-  const detect = Math.max(zeroUs, silentUs ?? zeroUs);
+  const { zeroUs, silentUs, fence, leaseEndedUs, releasedUs, firstStartUs, trouble, arrivedUs = 0 } = episode;
+  const handover = episode.kind === 'standby' || episode.kind === 'stop' || (trouble && !fence && !silentUs);
+  const detect = Math.max(zeroUs, trouble?.noticedUs ?? silentUs ?? zeroUs);
   const actedUs = fence?.startedUs ?? (leaseEndedUs === undefined ? firstStartUs : detect);
   const decided = handover ? zeroUs : (actedUs ?? detect);
   const decide = Math.max(detect, decided);
   const fenced = Math.max(decide, fence?.finishedUs ?? decide);
   const lease = Math.max(fenced, leaseEndedUs ?? fenced);
   const stop = Math.max(lease, handover ? (releasedUs ?? firstStartUs ?? fenced) : fenced);
-  const start = Math.max(stop, firstStartUs ?? stop, ...starts.map(servesUs));
+  const start = Math.max(stop, firstStartUs ?? arrivedUs, ...starts.map(servesUs));
   const announce = Math.max(start, ...starts.map(({ announcedUs }) => announcedUs ?? start));
   return { detect, decide, fence: fenced, lease, stop, start, announce };
 }

@@ -13,7 +13,25 @@ import type { OperationResult } from './agents.ts';
 import type { StartEvidence } from './evidence.ts';
 import type { FenceAction, FenceOutcome } from './fencing/settings.ts';
 
+/** The cause of a move, as a clause. `sinceUs` is its first sign, and `noticedUs` the decision to act on it. */
+export interface Trouble {
+  readonly cause: string;
+  readonly sinceUs: Microseconds;
+  readonly noticedUs: Microseconds;
+}
+
+/** A group starts or runs on the other node. On `from`, it ran until `leftUs`, and had stopped at `releasedUs`. */
+export interface Move {
+  readonly kind: 'moved';
+  readonly us: Microseconds;
+  readonly from: NodeName;
+  readonly leftUs: Microseconds;
+  readonly releasedUs: Microseconds;
+  readonly trouble?: Trouble;
+}
+
 export type FailoverRecord =
+  | Move
   /** The daemon has started. A cold start is measured from here. */
   | { readonly kind: 'boot'; readonly us: Microseconds; readonly node: NodeName }
   /** A new configuration is active, so the next starts may be of new resources. */

@@ -15,6 +15,7 @@ import { byTime, type HistoryEvent } from '../../core/journal/history/event.ts';
 import { Folding } from '../../core/journal/history/folding.ts';
 import type { StepSink } from '../../core/journal/recording/step-writer.ts';
 import { isStep } from '../../core/journal/records.ts';
+import type { NodeEffect } from '../../core/node/effects.ts';
 import { historyCapability, historyMessageType } from '../../core/transport/codec/history-message.ts';
 import { type HistoryPage, readHistoryPage } from '../../io/journal/history-files.ts';
 import { type HistoryStore, openHistoryStore } from '../../io/journal/history-store.ts';
@@ -67,6 +68,8 @@ export class EventHistory {
   readonly #watcher: JournalWatcher;
   /** The events that are not stored yet. Folding bounds their number. */
   readonly #queue: Noted[] = [];
+  /** The driver defers the core's log lines, most of all in a failover. Each gets the time of its step instead. */
+  readonly #decidedMs = new WeakMap<Problem, number>();
   readonly #activityListeners = new Set<() => void>();
   #engine: Engine | undefined;
   #channel: PeerChannel | undefined;
@@ -102,7 +105,7 @@ export class EventHistory {
     // The history travels in clear text, so it gets a finding without a program's output.
     const { summary } = message.fields;
     const open = summary === undefined ? message : { ...message, fields: { ...message.fields, text: summary } };
-    this.#note(level, open, { atMs: Date.now() });
+    this.#note(level, open, { atMs: this.#decidedMs.get(message) ?? Date.now() });
   }
 
   /** Returns a sink that writes to the step journal, and shows each record to the history. */
@@ -113,7 +116,10 @@ export class EventHistory {
       append: (record) => {
         journal.append(record);
         this.#watcher.take(record);
-        if (isStep(record)) this.#reportActivity();
+        if (!isStep(record)) return;
+        for (const effect of (record.effects ?? []) as readonly NodeEffect[])
+          if (effect.type === 'log') this.#decidedMs.set(effect.message, Date.now());
+        this.#reportActivity();
       },
     };
   }

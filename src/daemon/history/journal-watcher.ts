@@ -39,6 +39,8 @@ export class JournalWatcher {
       this.noteFailover();
       this.#notedStarts = undefined;
     }
+    // The resource that has failed may be the last of its group to arrive.
+    if (episodes.at(-1)?.trouble !== this.#episode?.trouble) this.#notedStarts = undefined;
     this.#episode = episodes.at(-1);
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.noteFailover(), settleMs).unref();
@@ -65,7 +67,7 @@ export class JournalWatcher {
 }
 
 function failoverMessage(report: FailoverReport, hasStarts: boolean): Problem {
-  const { kind, from, groups, protection, totalMs } = report;
+  const { kind, from, groups, protection, totalMs, cause = '' } = report;
   const more = groups.length > groupsMax ? ` and ${groups.length - groupsMax} more` : '';
   const withoutGroups = hasStarts ? 'every start failed' : 'released here';
   const result = groups.length === 0 ? withoutGroups : `${groups.slice(0, groupsMax).join(', ')}${more} started here`;
@@ -73,5 +75,8 @@ function failoverMessage(report: FailoverReport, hasStarts: boolean): Problem {
     .filter(({ startMs, endMs }) => endMs > startMs)
     .map(({ name, startMs, endMs }) => `${name} ${durationText(endMs - startMs)}`)
     .join(', ');
-  return { code: 'history-failover', fields: { kind, from, result, ms: totalMs.toFixed(1), phases, protection } };
+  return {
+    code: 'history-failover',
+    fields: { kind, from, result, ms: totalMs.toFixed(1), phases, protection, cause },
+  };
 }

@@ -18,12 +18,13 @@ import { createStepWriter, type StepSink } from '../../core/journal/recording/st
 import type { JournalRecord, PacketCount, PacketsRecord } from '../../core/journal/records.ts';
 import { type Episode, type FailoverReport, observe, reports } from '../../core/journal/waterfall.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
-import type { FailoverRecord } from '../../core/node/milestones.ts';
+import type { FailoverRecord, Move } from '../../core/node/milestones.ts';
 import type { CheckpointContent } from '../../io/journal/journal.ts';
 import { singleProbeMs } from '../../protocol/link-test.ts';
 import type { TimelineEntry, TimelineReport } from '../../protocol/schemas.ts';
 import type { DriverJournal } from '../driver/driver-ports.ts';
 import { checkpointOf } from './checkpoint.ts';
+import { MoveWatch } from './move-watch.ts';
 import { newVerdicts } from './packet-verdicts.ts';
 
 export interface FlightRecorder extends DriverJournal {
@@ -79,10 +80,16 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
   /** The counters of unusual packets, such as bad signatures and duplicates, at the last packet record. */
   let countedVerdicts = newVerdicts(engine.transport.accounts.counters, {}).counters;
   let broken = false;
+  const moveWatch = new MoveWatch();
+  /** These follow the other milestones of their step, such as the silence that has caused them, and precede its starts. */
+  const moves: Move[] = [];
 
   const milestone = (record: FailoverRecord): void => {
     episodes = observe(episodes, record);
     sink.append(record);
+  };
+  const recordMoves = (): void => {
+    for (const move of moves.splice(0)) milestone(move);
   };
   /**
    * Runs a part of the step recording. After one error all later ones are skipped, since a replay cannot cross a gap.
@@ -132,6 +139,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     if (effect.type !== 'operation') return;
     const { id, group, index, action } = effect.operation;
     if (action !== 'start' && action !== 'stop') return;
+    if (action === 'start') recordMoves();
     if (operations.size < operationsMax) operations.set(id, { group, index, action });
     // The evidence is the reason why the start is safe, for example that the peer has been fenced.
     if (action === 'start' && effect.evidence !== undefined)
@@ -150,12 +158,16 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
       decided(event, effects) {
         for (const effect of effects) nodeEffects.add(effect);
         recordEventMilestones(event);
+        guarded(() => void moves.push(...moveWatch.afterStep(engine.node)));
       },
       after: (state, event, effects) => guarded(() => steps.after(state, event, effects)),
     },
     checkpoint: () => checkpointOf(engine, steps),
     // No event is waiting, so there is time to write a digest of the state, against which a replay is checked.
-    settled: (nowUs) => guarded(() => steps.settled(engine.node, nowUs)),
+    settled(nowUs) {
+      recordMoves();
+      guarded(() => steps.settled(engine.node, nowUs));
+    },
     flush: () => guarded(() => steps.flush()),
     event(nowUs, { to, event }) {
       if (event.type === 'datagram') return countPackets(nowUs, event.link, event.bytes.length, 'received');

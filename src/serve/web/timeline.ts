@@ -91,10 +91,10 @@ function trimmed(kept: Kept): Kept {
 }
 
 function eventOf({ agoMs, ...failover }: FailoverReport, node: string): HistoryEvent {
-  const { kind, from, groups, protection, totalMs } = failover;
+  const { kind, from, groups, protection, totalMs, cause = '' } = failover;
   const atMs = Math.round(Date.now() - agoMs);
   const result = groups.length === 0 ? 'nothing started here' : `${groups.join(', ')} started here`;
   const code = 'history-failover';
-  const { what } = describe({ code, fields: { kind, from, result, ms: totalMs.toFixed(1), protection } });
+  const { what } = describe({ code, fields: { kind, from, result, ms: totalMs.toFixed(1), protection, cause } });
   return { id: atMs, atMs, node, level: 'notice', code, text: what, failover };
 }

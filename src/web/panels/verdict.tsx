@@ -118,6 +118,7 @@ function Facts({ status, nowMs }: { readonly status: StatusReport; readonly nowM
         {lastFailover && lastFailover.kind !== 'start' && (
           <li>
             Last failover {ageText(lastFailover.agoMs)} ago, in {durationText(lastFailover.totalMs)}
+            {lastFailover.cause && `, because ${lastFailover.cause}`}
           </li>
         )}
         <li title={lastDrill?.text ?? 'Run "pairbeat drill" to try a switchover.'}>

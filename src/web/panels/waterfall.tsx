@@ -5,7 +5,7 @@ import type { PhaseName } from '../../core/journal/waterfall.ts';
 import { durationText } from '../data/format.ts';
 
 const meanings: Readonly<Record<PhaseName, string>> = {
-  detect: 'From the last keepalive until the node counted as lost',
+  detect: 'From the last keepalive or the first sign of trouble, until the cluster acted on it',
   decide: 'Until the first attempt to fence or to start',
   fence: 'Until the fence device confirmed that the node was off',
   lease: 'Until the lease of the lost node had ended',

@@ -66,7 +66,7 @@ function incidentText(terminal: Terminal, incident: Incident, nodes: readonly st
       ? ''
       : `; ${failover.groups.join(', ')} back after ${span(failover.totalMs)}${failover.protection === '' ? '' : ` (${failover.protection})`}`;
   const what = kind === 'split' && nodes.length > 1 ? `${nodes.join(' and ')} lost contact` : `${from} ${kinds[kind]}`;
-  const title = `${formatTime(fromWallSeconds)}  ${what}${back}`;
+  const title = `${formatTime(fromWallSeconds)}  ${failover?.cause ?? what}${back}`;
   const bars = failover === undefined ? '' : phaseBars(terminal, failover);
   const width = Math.max(0, ...nodes.map(({ length }) => length));
   const lines = moments.map((moment) => momentText(terminal, moment, width, nodes)).join('');

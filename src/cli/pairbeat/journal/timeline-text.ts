@@ -34,11 +34,11 @@ const shortestShownMs = 0.001;
 
 /** Formats one failover: a title and its phase bars. `protection` is UNPROTECTED if fencing was missing. */
 function waterfall(terminal: Terminal, failover: FailoverReport): string {
-  const { kind, from, agoMs, groups, protection, totalMs } = failover;
+  const { kind, from, agoMs, groups, protection, totalMs, cause } = failover;
   // The node that handed over knows only when it had stopped. The peer alone knows when the resources started.
   const result =
     groups.length > 0 ? `${groups.join(', ')} back after ${span(totalMs)}` : `handed over after ${span(totalMs)}`;
-  const title = `${kinds[kind] ?? kind} of ${from}, ${age(agoMs)} ago: ${result}${protection === '' ? '' : ` (${protection})`}`;
+  const title = `${kinds[kind] ?? kind} of ${from}, ${age(agoMs)} ago: ${result}${protection === '' ? '' : ` (${protection})`}${cause ? `, because ${cause}` : ''}`;
   return paint(terminal, 'strong', wrap(title, terminal.columns, '  ', '')) + phaseBars(terminal, failover);
 }
 

@@ -54,8 +54,8 @@ function conditionText(terminal: Terminal, status: StatusReport): string {
   const elsewhere = new Set(['split-record', ...status.alarms.map(({ code }) => code)]);
   const troubles =
     status.cluster?.verdict.reasons.filter(
-      ({ state, code, blocksFailover, followsFrom }) =>
-        !blocksFailover && !followsFrom && (state === 'down' || !elsewhere.has(code)),
+      ({ state, code, blocksFailover, followsFrom, wait }) =>
+        !blocksFailover && !followsFrom && (state === 'down' || wait !== undefined || !elsewhere.has(code)),
     ) ??
     status.condition?.troubles ??
     [];
@@ -116,8 +116,10 @@ function troubleText(terminal: Terminal, status: StatusReport): string {
     .slice(0, conditionsShown))
     add('doubtful', `FAILED ${kind.toUpperCase()}`, `${resource} on ${node}: ${error}`);
   if (status.peerWait !== undefined) add('doubtful', 'WAITING', status.peerWait.text);
+  const waits = status.cluster?.verdict.reasons.filter(({ wait }) => wait) ?? [];
   for (const alarm of status.alarms)
-    if (alarm.code !== alarmShownAsCondition) add('bad', 'ALARM', `${alarm.text} (${age(alarm.ageMs)} ago)`);
+    if (alarm.code !== alarmShownAsCondition && !waits.some(({ text }) => alarm.text.startsWith(text)))
+      add('bad', 'ALARM', `${alarm.text} (${age(alarm.ageMs)} ago)`);
   const difference = differentConfiguration(status);
   if (difference !== undefined) add('doubtful', 'CONFIGURATION', difference);
   if (status.configurationDifference !== undefined) {
@@ -219,7 +221,7 @@ function rehearsalLines({ columns }: Terminal, status: StatusReport): string {
 
 function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): string {
   if (lastFailover === undefined) return '';
-  const { kind, from, groups, totalMs, agoMs, protection } = lastFailover;
+  const { kind, from, groups, totalMs, agoMs, protection, cause } = lastFailover;
   // `protection` is set once a start was tried. If every group failed to start, nothing was taken over.
   if (groups.length === 0 && protection !== '') return '';
   const what = [...new Set(groups.map(instanceOf))].join(', ');
@@ -230,12 +232,12 @@ function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): strin
     crash: `${what} taken over from ${from}`,
     standby: what === '' ? gave : `${what} handed over by ${from}`,
     stop: what === '' ? gave : `${what} taken over at the stop of ${from}`,
-    failure: `${what || 'a group'} taken over because it failed on ${from}`,
+    failure: `${what || 'a group'} taken over ${cause ? 'from' : 'because it failed on'} ${from}`,
   };
   // The first start after boot is not a takeover.
   const text =
     kind === 'start'
       ? `${what} started ${age(agoMs)} ago, ${span(totalMs)} after the start of ${from}.`
-      : `Last failover ${age(agoMs)} ago: ${kindTexts[kind] ?? kind} in ${span(totalMs)}.`;
+      : `Last failover ${age(agoMs)} ago: ${kindTexts[kind] ?? kind} in ${span(totalMs)}${cause ? `, because ${cause}` : ''}.`;
   return wrap(`${text} Details: pairbeat timeline`, terminal.columns, '  ', '');
 }

@@ -86,9 +86,9 @@ export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeli
   // The end of a journal is shown only if the other journal continues.
   const shown = placed.filter(({ code, atUs }) => code !== 'moment-journal-ends' || newestUs - atUs > shortPauseUs);
   const episodes = [
-    ...ours.episodes.map((episode) => ({ episode, zeroUs: episode.zeroUs })),
+    ...ours.episodes.map((episode) => ({ episode, zeroUs: episode.arrivedUs ?? episode.zeroUs })),
     ...overlapping.flatMap(({ epoch, clocks }) =>
-      epoch.episodes.map((episode) => ({ episode, zeroUs: clocks.ours(episode.zeroUs) })),
+      epoch.episodes.map((episode) => ({ episode, zeroUs: clocks.ours(episode.arrivedUs ?? episode.zeroUs) })),
     ),
   ];
   const both = overlapping.flatMap(({ epoch, clocks }) => ownedByBoth(ours, epoch, clocks));
@@ -153,7 +153,8 @@ const ends: ReadonlySet<string> = new Set([
   'moment-boot-adopts',
 ]);
 
-/** An episode is one failover as waterfall.ts measured it. `zeroUs` is its beginning, on this node's clock. */
+/** An episode is one failover as waterfall.ts measured it. `zeroUs` is its beginning, on this node's clock, or its
+ * arrival if a trouble has preceded the incident. */
 interface PlacedEpisode {
   readonly episode: Episode;
   readonly zeroUs: Microseconds;

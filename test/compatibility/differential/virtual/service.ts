@@ -99,6 +99,7 @@ export class Service {
   #close = (): void => undefined;
   history: EventHistory | undefined;
   requestStop = (): void => undefined;
+  command: Driver['command'] | undefined;
   /** Stops announcing a capability, as an earlier release would. */
   dropCapability = (_name: string): void => undefined;
   coordinator = (): string | undefined => undefined;
@@ -227,6 +228,7 @@ export class Service {
       readiness: () => this.readiness ?? [],
       readError: async () => machine.unitError,
     });
+    const recording = history && historyPorts(history, engine, afterStep);
     const driver: Driver = createDriver(engine, {
       ...{ clock, log, network, host, records, fault },
       witness: {
@@ -253,7 +255,7 @@ export class Service {
       ask: (question) => crm?.ask(question),
       peerMessage: (message) => channel.receive(message),
       exit: () => after(1, () => this.end()),
-      ...(history === undefined ? {} : historyPorts(history, engine, afterStep)),
+      ...(recording && { journal: recording.journal }),
     });
     history?.connect(engine, channel);
     const watch: TroubleWatch = new TroubleWatch({
@@ -276,6 +278,7 @@ export class Service {
       modelOf: (node) => status(node).cluster,
     });
     this.requestStop = driver.requestStop;
+    this.command = driver.command;
     this.dropCapability = (dropped) => {
       const { options } = engine.transport;
       engine.transport.options = { ...options, capabilities: options.capabilities.filter((one) => one !== dropped) };
@@ -305,7 +308,7 @@ export class Service {
         troubles: watch.troubles,
         readiness: this.readiness,
         failedLinks: new Set(),
-        lastFailover: undefined,
+        lastFailover: recording?.lastFailover(nowUs()),
         weightAndSiteOf: () => defaultWeightAndSite,
       });
     this.statusLine = () => statusLine(status());

@@ -45,6 +45,21 @@ describe('failover waterfall', () => {
     });
   });
 
+  it('is not changed by the fencing of a peer that is still heard', () => {
+    const handover: JournalRecord[] = [
+      { kind: 'moved', us: 2000, from: node1, leftUs: 0, releasedUs: 1000 },
+      start(2000, 'vip', 0, stoppedByPeer),
+      result(3000, 'vip', { finishedUs: 3000 }),
+    ];
+    const times = { us: 30_000_000, startedUs: 29_000_000, finishedUs: 30_000_000 };
+    expect(only([...handover, { kind: 'peerFenced', node: node1, confirmed: true, ...times }]).totalMs).toBe(3);
+  });
+
+  it('does not take the start of a resource that was stopped long ago for a move', () => {
+    const moved = { kind: 'moved', us: 90_000_000, from: node1, leftUs: 0, releasedUs: 1000 } as const;
+    expect(failovers([moved, start(90_000_000, 'vip', 0, stoppedByPeer)], 91_000_000)).toEqual([]);
+  });
+
   it('does not take a restart after the loss of the passive node for a takeover', () => {
     const records: JournalRecord[] = [
       { kind: 'peerSilent', us: 300_000, node: node1, lastHeardUs: 0 },

@@ -339,7 +339,7 @@ describe('a pair that runs, fails over and hands over', () => {
     const kinds = new Set(nodes[0]?.journal.map(({ kind }) => kind));
     expect([...kinds].sort()).toEqual(
       [
-        ...['boot', 'checkpoint', 'digest', 'effect', 'event', 'handoverReleased', 'handoverRequested'],
+        ...['boot', 'checkpoint', 'moved', 'digest', 'effect', 'event', 'handoverReleased', 'handoverRequested'],
         ...['operationResult', 'packets', 'peerSilent', 'start', 'steps', 'stop'],
       ].sort(),
     );

@@ -1,0 +1,254 @@
+/** Tests on the virtual pair what the status and the history show of the arbiter's waits, and of each move. */
+import '../../../compatibility/differential/virtual/mocks.ts';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { findingsAttribute } from '../../../../src/core/findings/report.ts';
+import { complaintAttribute, type Symptom } from '../../../../src/core/health/report.ts';
+import { reportingNameOf } from '../../../../src/core/node/groups/replication-reports.ts';
+import { statusFor } from '../../../../src/protocol/public-view.ts';
+import type { FailoverReport, StatusReport } from '../../../../src/protocol/status.ts';
+import { crm, pairbeat } from '../../../compatibility/differential/virtual/commands.ts';
+import { nodeNames, type VirtualPair, withVirtualPair } from '../../../compatibility/differential/virtual/pair.ts';
+import { published } from '../../core/checks/attributes.ts';
+
+type Phase = FailoverReport['phases'][number];
+type Name = (typeof nodeNames)[number];
+
+const statusOn = async (pair: VirtualPair, node: Name): Promise<StatusReport> =>
+  JSON.parse((await pairbeat(pair, node, 'status', '--json')).out);
+const textOn = async (pair: VirtualPair, node: Name): Promise<string> =>
+  (await pairbeat(pair, node, 'status')).out.replace(/\s+/g, ' ');
+const eventsOn = (pair: VirtualPair, node: Name) =>
+  pair.services
+    .get(node)!
+    .history!.latest(500)
+    .filter((event) => event.node === node);
+
+function set(pair: VirtualPair, node: Name, name: string, value: string, isHidden = true): void {
+  void pair.services.get(node)!.command!({ verb: 'attribute', name, value, isHidden }, 'a check');
+}
+
+/** The request of `web` fails on node1, and 6 s later that is a complaint. */
+async function failRequest(pair: VirtualPair, restart: string): Promise<void> {
+  const name = reportingNameOf(pair.services.get('node1')!.node!.groups[0]!.configuration.resources[0]!);
+  set(pair, 'node1', findingsAttribute(name), 'outage: The request fails');
+  await pair.pass(6000);
+  set(pair, 'node1', complaintAttribute(name), JSON.stringify({ cause: 'the request fails', restart }));
+}
+
+describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, (mode) => {
+  const group = mode === 'crm' ? 'web' : 'OCF::Recorder::web';
+  const symptoms: Partial<Record<Name, Symptom['kind']>> = {};
+
+  function withPair(protection: 'device' | 'watchdog' | 'none', use: (pair: VirtualPair) => Promise<void>) {
+    const lines = ['keepalive 1', 'deadtime 5', 'initdead 10', ...(mode === 'crm' ? ['crm respawn'] : [])];
+    if (protection === 'device' && mode !== 'crm') lines.push('stonith_host * fence_strip delay=0');
+    if (protection === 'watchdog') lines.push('watchdog /dev/watchdog');
+    const texts = {
+      timing: lines.join('\n'),
+      haresources: mode === 'crm' ? '' : 'node1 OCF::Recorder::web\n',
+      autoFailback: 'off',
+      pairbeatConf:
+        protection === 'watchdog' ? 'witness etcd https://127.0.0.9:2379 name=shop\n' : 'monitor_interval 5\n',
+    };
+    return withVirtualPair(texts, async (pair) => {
+      for (const node of nodeNames) {
+        delete symptoms[node];
+        const overdue = () => symptoms[node] && { kind: symptoms[node], cause: `it has ${symptoms[node]}` };
+        const journalDirectory = `${pair.machines[node].runDir}-journal`;
+        mkdirSync(journalDirectory);
+        const probes = [{ intervalMs: 1000, overdue, run: async () => overdue() }];
+        Object.assign(pair.machines[node], { probes, journalDirectory });
+      }
+      await pair.start(...nodeNames);
+      await pair.pass(3000);
+      if (mode === 'crm') {
+        const file = join(pair.machines.node1.runDir, 'start.crm');
+        const device = 'primitive pdu stonith:fence_strip params pcmk_host_list="node1 node2"';
+        const fencing = protection === 'device' ? device : `property stonith-enabled=${protection === 'watchdog'}`;
+        const web = 'primitive web ocf:test:Recorder op monitor interval=5s meta migration-threshold=3';
+        writeFileSync(file, `${fencing}\n${web} resource-stickiness=1000\nlocation home web 500: node1\n`);
+        await crm(pair, 'node1', ['-F', 'configure', 'load', 'update', file]);
+      }
+      await pairbeat(pair, 'node2', 'health-failover');
+      await pair.pass(12_000);
+      await use(pair);
+    });
+  }
+
+  function check(pair: VirtualPair, node: Name, state: 'passing' | 'failing'): void {
+    for (const [name, value] of Object.entries(published({ groups: [group], state })))
+      set(pair, node, name, value, false);
+  }
+
+  /** Each node gives the trouble once, with the wait. */
+  async function expectWait(pair: VirtualPair, trouble: string, reason: string, advice: RegExp): Promise<void> {
+    for (const node of nodeNames.filter((one) => pair.isUp(one))) {
+      const { reasons } = (await statusOn(pair, node)).cluster!.verdict;
+      expect(reasons.filter(({ text }) => text.includes(trouble))).toMatchObject([
+        { wait: { reason }, advice: expect.stringMatching(advice) },
+      ]);
+      const text = await textOn(pair, node);
+      expect(text).toMatch(advice);
+      expect(text.split(trouble)).toHaveLength(2);
+    }
+  }
+
+  it('says that nothing can stop the service of a sick host', () =>
+    withPair('none', async (pair) => {
+      symptoms.node1 = 'processes';
+      await pair.pass(25_000);
+      await expectWait(pair, 'it has processes', 'cannot-stop', /stays on node1, because no stop.*Reboot node1/);
+    }));
+
+  it('says that the peer is no better for a check', () =>
+    withPair('none', async (pair) => {
+      for (const node of nodeNames) check(pair, node, 'failing');
+      await pair.pass(8000);
+      await expectWait(pair, 'check web fails on node1', 'no-better-host', /stays on node1, because node2 could not/);
+    }));
+
+  it('says when a service that cannot move is restarted', () =>
+    withPair('none', async (pair) => {
+      await pair.stop('node2');
+      await failRequest(pair, 'later');
+      await pair.pass(65_000);
+      await expectWait(pair, 'request fails', 'no-better-host', /node2 is not online.*restarted in 4 min/);
+    }));
+
+  it('says how long a symptom of the host delays the recovery of a request', () =>
+    withPair('none', async (pair) => {
+      symptoms.node1 = 'systemd';
+      await failRequest(pair, 'never');
+      await pair.pass(3000);
+      await expectWait(pair, 'request fails', 'stall', /stays on node1 for at least \d+ s, because node1 has/);
+    }));
+
+  /** The node lists one failover since `sinceMs`, which began then, and its status shows the same. */
+  async function expectFailover(pair: VirtualPair, node: Name, sinceMs: number, cause: string): Promise<string[]> {
+    const listed = eventsOn(pair, node).filter(({ atMs, failover }) => failover && atMs >= sinceMs);
+    expect(listed).toMatchObject([
+      { text: expect.stringContaining(cause), failover: { kind: 'failure', from: 'node1', cause } },
+    ]);
+    const { atMs, failover } = listed[0]!;
+    expect(failover!.groups).toEqual(node === 'node2' ? [group] : []);
+    expect(Math.abs(atMs - failover!.totalMs - sinceMs)).toBeLessThan(1500);
+    expect(await textOn(pair, node)).toContain(`, because ${cause}. Details`);
+    return failover!.phases.filter(({ startMs, endMs }) => endMs - startMs > 0).map(({ name }) => name);
+  }
+
+  it.each([
+    ['device', 'hungDisk', 'fence'],
+    ['watchdog', 'hungDisk', 'lease'],
+    ['device', 'failedDisk', 'stop'],
+  ] as const)('gives the sickness as the cause of a failover: %s, %s', (protection, kind, phase) =>
+    withPair(protection, async (pair) => {
+      const sinceMs = Date.now();
+      symptoms.node1 = kind;
+      await pair.pass(60_000);
+      expect(await expectFailover(pair, 'node2', sinceMs, `on node1, it has ${kind}`)).toContain(phase);
+    }),
+  );
+
+  it('lists the events of a move in the order of their decisions, although log lines are deferred', () =>
+    withPair('none', async (pair) => {
+      const sinceMs = Date.now();
+      await failRequest(pair, 'never');
+      await pair.pass(10_000);
+      const events = pair.services.get('node2')!.history!.latest(500);
+      const codes = events.flatMap(({ atMs, code }) => (atMs > sinceMs && code.startsWith('group-') ? code : []));
+      expect(codes).toEqual(['group-stopped', 'group-starting', 'group-running']);
+    }));
+
+  it('does not count the fencing of a sick host as a phase of the failover before it', () =>
+    withPair('device', async (pair) => {
+      await failRequest(pair, 'never');
+      await pair.pass(5000);
+      symptoms.node2 = 'hungDisk';
+      await pair.pass(40_000);
+      const failovers = eventsOn(pair, 'node1').flatMap(({ failover }) => (failover?.cause ? failover : []));
+      const hasFence = ({ name, startMs, endMs }: Phase): boolean => name === 'fence' && endMs > startMs;
+      expect(failovers.map(({ from, phases }) => [from, phases.some(hasFence)])).toEqual([
+        ['node1', false],
+        ['node2', true],
+      ]);
+    }));
+
+  it('lists the move after a failing request on both nodes, from the first sign of the outage', () =>
+    withPair('none', async (pair) => {
+      const sinceMs = Date.now();
+      await failRequest(pair, 'never');
+      await pair.pass(10_000);
+      for (const node of nodeNames) await expectFailover(pair, node, sinceMs, 'on node1, the request fails');
+    }));
+
+  it("lists the move after a failing check, and gives the check's output only to operators", () =>
+    withPair('none', async (pair) => {
+      const sinceMs = Date.now();
+      check(pair, 'node2', 'passing');
+      check(pair, 'node1', 'failing');
+      await pair.pass(10_000);
+      for (const node of nodeNames)
+        await expectFailover(pair, node, sinceMs, 'the check web fails on node1 (exit code 1)');
+      const open = statusFor({ isOperator: false }, await statusOn(pair, 'node2'));
+      expect(JSON.stringify(open)).not.toContain('exit code 1');
+    }));
+
+  it('lists the move after repeated failures of a monitor, from the last failure', () =>
+    withPair('none', async (pair) => {
+      pair.fail('node1', 'web', 'monitor');
+      await pair.within(120_000, () => pair.machines.node2.running.size > 0);
+      await pair.pass(5000);
+      const sinceMs = eventsOn(pair, 'node1').findLast(({ code }) => code.endsWith('resource-failed'))!.atMs;
+      for (const node of nodeNames) await expectFailover(pair, node, sinceMs, `${group} failed on node1`);
+    }));
+
+  it('lists no handover for a split, and still lists the next move on both nodes', () =>
+    withPair('none', async (pair) => {
+      for (const device of ['eth0', 'eth1']) pair.cutDevices.add(device);
+      await pair.pass(15_000);
+      pair.cutDevices.clear();
+      await pair.pass(15_000);
+      const kinds = () => nodeNames.map((node) => eventsOn(pair, node).flatMap(({ failover }) => failover?.kind ?? []));
+      expect(kinds().flat()).not.toContain('standby');
+      for (const count of [1, 2]) {
+        const to = nodeNames.find((node) => pair.machines[node].running.size === 0)!;
+        expect(await pairbeat(pair, to, 'move', to, '--force')).toMatchObject({ code: 0 });
+        await pair.pass(5000);
+        expect(kinds().map((own) => own.filter((kind) => kind === 'standby').length)).toEqual([count, count]);
+      }
+    }));
+
+  if (mode === 'crm')
+    it('lists a group whose last member keeps failing as one failover', () =>
+      withPair('none', async (pair) => {
+        const last = ['last', 'ocf:test:Recorder', 'op', 'monitor', 'interval=5s', 'meta', 'migration-threshold=2'];
+        await crm(pair, 'node1', ['-F', 'configure', 'primitive', ...last]);
+        await crm(pair, 'node1', ['-F', 'configure', 'group', 'shop', 'web', 'last']);
+        await pair.pass(10_000);
+        const sinceMs = Date.now();
+        pair.fail('node1', 'last', 'monitor');
+        await pair.pass(30_000);
+        expect(eventsOn(pair, 'node2').filter(({ atMs, failover }) => failover && atMs > sinceMs)).toMatchObject([
+          { failover: { cause: 'last failed on node1', groups: ['web', 'last'] } },
+        ]);
+      }));
+
+  it('lists a planned move as a handover, and a crash as a crash, although a check fails on both nodes', () =>
+    withPair('device', async (pair) => {
+      for (const node of nodeNames) check(pair, node, 'failing');
+      await pair.pass(30_000);
+      await pairbeat(pair, 'node1', 'standby', 'node1', '--force');
+      await pair.pass(5000);
+      const moved = (await statusOn(pair, 'node2')).lastFailover;
+      expect(moved).toMatchObject({ kind: 'standby', from: 'node1', groups: [group] });
+      await pairbeat(pair, 'node1', 'online', 'node1');
+      await pair.pass(5000);
+      pair.cutPower('node2');
+      await pair.pass(30_000);
+      const crashed = (await statusOn(pair, 'node1')).lastFailover;
+      expect(crashed).toMatchObject({ kind: 'crash', from: 'node2', groups: [group] });
+      expect([moved!.cause, crashed!.cause, moved!.totalMs < 2000]).toEqual([undefined, undefined, true]);
+    }));
+});
