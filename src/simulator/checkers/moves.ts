@@ -208,11 +208,10 @@ export class Moves implements Checker {
     return departure;
   }
 
-  /** A failback does not count. It can meet a complaint that moves nothing, and the end of a hold can meet any. */
+  /** A failback does not count. The end of a hold can begin one before the nodes know of a new complaint. */
   #mayBeFailback({ nowUs, complaints }: World, at: number, holder: number): boolean {
-    const [here, there] = [complaints!.hosts[holder]!, complaints!.hosts[1 - holder]!];
-    const hasStayed = nowUs > this.services[at]!.quietUs + 2 * usPerSecond;
-    if (hasStayed || there.hasSymptom || here.course.sickness?.kind === 'systemd') return true;
+    const there = complaints!.hosts[1 - holder]!;
+    if (nowUs > this.services[at]!.quietUs + 2 * usPerSecond) return nowUs < this.#cleanedUs + 45 * usPerSecond;
     const holdEndsUs = [
       this.apartUs,
       this.#cleanedUs,

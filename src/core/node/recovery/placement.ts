@@ -13,6 +13,7 @@ import {
   sicknessOf,
 } from '../../health/report.ts';
 import type { Placement } from '../crm-plan.ts';
+import { awaitsDoubtedDevice } from '../fencing/wrong-outlet.ts';
 import { findGroup } from '../groups/find-group.ts';
 import type { NodeOptions } from '../settings.ts';
 import type { NodeState } from '../state.ts';
@@ -20,7 +21,7 @@ import { traitsOf } from '../traits.ts';
 import { isInTransit } from './cases.ts';
 import { checksOn, hasTrouble, hiddenOn } from './complaint.ts';
 import { entryOf, nextFailbackUs, writeEntry } from './ledger.ts';
-import { otherSide, type Service, type Side, sides } from './recovery-state.ts';
+import { type Case, otherSide, type Service, type Side, sides } from './recovery-state.ts';
 import { holdsAny, serviceOf, servicesOf } from './services.ts';
 
 export type Placements = (service: Service, side: Side) => Placement | undefined;
@@ -28,14 +29,15 @@ export type Placements = (service: Service, side: Side) => Placement | undefined
 /** Returns undefined if nothing is in trouble, which is the usual case. */
 export function placementsIn(state: NodeState): Placements | undefined {
   const { recovery, options } = state;
-  if (recovery === undefined) return undefined;
+  const isDeviceAwaited = awaitsDoubtedDevice(state);
+  if (recovery === undefined && !isDeviceAwaited) return undefined;
   const reports = { self: checksOn(state, 'self'), peer: checksOn(state, 'peer') };
   const hosts = { self: hostPlacement(state, 'self'), peer: hostPlacement(state, 'peer') };
   const hasChecks = sides.some((side) => hasTrouble(reports[side]));
   const isAwaited = state.attributes.peer.has(awaitedAttribute);
-  if (!hasChecks && !isAwaited && !hosts.self && !hosts.peer && recovery.cases.size + recovery.ledger.size === 0)
-    return undefined;
-  const cases = [...recovery.cases.values()].filter(({ source }) => source !== 'host');
+  const hasEntries = recovery !== undefined && recovery.cases.size + recovery.ledger.size > 0;
+  if (!hasChecks && !isAwaited && !isDeviceAwaited && !hosts.self && !hosts.peer && !hasEntries) return undefined;
+  const cases = [...(recovery?.cases.values() ?? [])].filter(({ source }) => source !== 'host');
   const causeToLeave = (side: Side, keys: readonly string[]): string | undefined =>
     cases.find(
       (one) =>
@@ -43,6 +45,8 @@ export function placementsIn(state: NodeState): Placements | undefined {
         keys.some((key) => one.order?.pending.has(key)) &&
         (one.reason === 'better-host' || isInTransit(state, one)),
     )?.cause;
+  const openCase = (side: Side, keys: readonly string[]): Case | undefined =>
+    cases.find((one) => one.side === side && one.source === 'service' && one.moving.some((key) => keys.includes(key)));
 
   return (service, side) => {
     const other = otherSide(side);
@@ -67,6 +71,13 @@ export function placementsIn(state: NodeState): Placements | undefined {
       return host;
     if (holdsAny(state, side, service.together)) return undefined;
     if (isAwaited && runsThere) return { kind: 'hold', source: 'ledger', cause: 'the nodes have only just met' };
+    // Only the arbiter moves a service away from a complaint, because the ledger must count that move.
+    const complaint = hosts[other]?.kind === 'avoid' ? hosts[other] : openCase(other, service.together);
+    if (complaint !== undefined && runsThere && !isReleased(state, service))
+      return { kind: 'hold', source: 'ledger', cause: complaint.cause };
+    // If the peer lost its power now, no device could confirm that, and the service would need a command.
+    if (isDeviceAwaited && side === 'peer' && runsThere)
+      return { kind: 'hold', source: 'ledger', cause: `no fence device has reported ${options.peer} as on yet` };
     return ledgerHold(state, service, side);
   };
 }
@@ -100,9 +111,9 @@ function isReleased(state: NodeState, { ledgerKey }: Service): boolean {
 
 /** Ends the pause and the holds of these groups on both nodes, for an administrator. */
 export function endWaits(state: NodeState, keys: readonly string[]): void {
-  const isHostHeld = sides.some((side) => hostPlacement(state, side)?.kind === 'hold');
+  const isHeld = sides.some((side) => hostPlacement(state, side)) || Boolean(state.recovery?.cases.size);
   for (const key of new Set(keys.flatMap((one) => serviceOf(state, one)?.ledgerKey ?? [])))
-    if (isHostHeld || entryOf(state, key) !== undefined) writeEntry(state, key, { count: 0, lastUs: state.nowUs });
+    if (isHeld || entryOf(state, key) !== undefined) writeEntry(state, key, { count: 0, lastUs: state.nowUs });
 }
 
 /** Only a new `crm resource move` does so, because a forgotten one would undo every rescue. */

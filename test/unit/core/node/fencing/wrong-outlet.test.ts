@@ -7,6 +7,7 @@ import { noteOutlet, readWrongOutlet } from '../../../../../src/core/node/fencin
 import { protectionOf } from '../../../../../src/core/node/status/protection.ts';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { nodeWith } from '../node-changes.ts';
+import { TwoNodes } from '../two-nodes.ts';
 import { fencing, hasLogged, type Pair, pairWith } from './fenced-pair.ts';
 
 const devices = [{ name: 'ipmi', type: 'fence_ipmilan', hasPowerQuery: true }] as const;
@@ -34,6 +35,18 @@ it('disables a device whose peer goes on running, on both nodes, until it report
   pair.power = () => 'on';
   pair.run(2500);
   expect(verdicts()).toEqual(['protection-fenced', 'protection-fenced']);
+});
+
+it('gives nothing back to a peer that has booted until the device has reported it as on', () => {
+  const returned = (answer: 'on' | 'off'): Pair => {
+    const pair = TwoNodes.settled({ autoFailback: true, fencing: { ...fencing, devices } })
+      .crash('node1')
+      .run(10_000);
+    Object.assign(pair, { probeMs: () => 4000, power: () => answer });
+    return pair.boot('node1').run(2000);
+  };
+  expect([...returned('off').crash('node1').run(30_000).members.node2.running]).toContain('vip#0');
+  expect([...returned('on').run(4000).members.node1.running]).toContain('vip#0');
 });
 
 it('keeps the doubt when the parameters change while the peer is silent', () => {

@@ -143,6 +143,29 @@ it('moves a service to a host that has only just recovered, but not to a sick on
   expect(holder(sickness(pair, 'node2', 'recovering').run(1000))).toBe('node2');
 });
 
+it('leaves the move from a sick host to the arbiter, although a hold of the preferred node ends', () => {
+  const pair = settled();
+  for (const name of ['node1', 'node2'] as const)
+    pair.command(name, { verb: 'attribute', name: settingAttribute, value: '1 on', isHidden: true });
+  check(check(pair, 'node2', 'passing'), 'node1', 'failing').run(1000);
+  sickness(pair, 'node2', 'sick', 'memory').run(100);
+  expect(holder(check(pair, 'node1', 'passing').run(20_000))).toBe('node2');
+  set(pair, 'node1', fitnessAttribute, { rescues: ['vip'], restarts: [], moves: [] }).run(1000);
+  expect([holder(pair), countOf(nodeOf(pair, 'node1'), 'vip')]).toEqual(['node1', 2]);
+});
+
+it('does not fail back during a complaint that moves nothing, until that ends or a cleanup', () => {
+  const waiting = (): TwoNodes => {
+    const pair = check(check(settled(), 'node2', 'passing'), 'node1', 'failing').run(1000);
+    return check(complain(pair, 'never', { moves: [] }), 'node1', 'passing').run(20_000);
+  };
+  const pair = waiting();
+  expect(holder(pair)).toBe('node2');
+  const [{ written }] = nodeOf(pair, 'node1').groups[0]!.configuration.resources;
+  expect(holder(set(pair, 'node2', complaintAttribute(written), undefined).run(1000))).toBe('node1');
+  expect(holder(waiting().command('node1', { verb: 'cleanup' }).run(1000))).toBe('node1');
+});
+
 it('gives the reason of a stop for each service by itself', () => {
   const pair = settled();
   const reasons = (): string[] => ['vip', 'web'].map((key) => stopReasonOf(nodeOf(pair, 'node1'), key));
