@@ -110,8 +110,9 @@ const parseFitness: JsonParser<Fitness> = jsonParser({
 });
 
 export function fitnessOf(attributes: HostAttributes): Fitness {
-  const parsed = parseFitness(attributes.get(fitnessAttribute) ?? '');
-  return parsed.ok ? parsed.value : { rescues: [], restarts: [], moves: [] };
+  const text = attributes.get(fitnessAttribute);
+  const parsed = text === undefined ? undefined : parseFitness(text);
+  return parsed?.ok === true ? parsed.value : { rescues: [], restarts: [], moves: [] };
 }
 
 /** Such a host makes working services miss their timeouts. */

@@ -63,8 +63,11 @@ class Pool {
 
   constructor(options: PoolOptions) {
     this.#options = options;
-    const { manager = 'haresources', realMac } = options;
-    this.#workers = Array.from({ length: Math.max(2, options.jobs) }, () => new Worker({ manager, realMac }));
+    const { manager = 'haresources', realMac, repeatEvery } = options;
+    this.#workers = Array.from(
+      { length: Math.max(2, options.jobs) },
+      () => new Worker({ manager, realMac, repeatEvery }),
+    );
     this.#next = options.first;
     this.#nextTaken = options.first;
   }

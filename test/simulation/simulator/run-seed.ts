@@ -48,6 +48,8 @@ export interface RunOptions {
   readonly hashes?: Hashes;
   readonly onTrace?: (line: string) => void;
   readonly traceAll?: boolean;
+  /** The digests only serve to compare two runs of a seed. */
+  readonly skipsDigests?: boolean;
   /** Checkers in addition to the standard ones. */
   readonly moreCheckers?: readonly Checker[];
   /** The planner, for crm mode. */
@@ -70,12 +72,12 @@ export function runPlan(plan: Plan, options: RunOptions = {}): Outcome {
   world.addChecker(faults.observer);
   world.addChecker(createCoincidenceObserver());
   const hashes: string[] = [];
-  hashEveryMinute(world, hashes);
+  if (!options.skipsDigests) hashEveryMinute(world, hashes);
   bootBoth(world, plan);
   faults.begin(plan);
   world.runUntil(plan.faultsForMs * 1000);
   recover(world, faults);
-  hashes.push(digestOf(world));
+  if (!options.skipsDigests) hashes.push(digestOf(world));
   countFinalCounters(world);
   const { violation, nowUs, steps, hash, coverage: sometimes, faultCounts } = world;
   return {
