@@ -32,6 +32,8 @@ export interface ServiceComplaint {
   readonly cause: string;
   /** When a restart may help. `later`: it has failed again straight after one. */
   readonly restart: 'now' | 'later' | 'never';
+  /** The source has a last test that harms the clients. It runs that only when the arbiter would otherwise act. */
+  readonly isUnconfirmed?: boolean | undefined;
 }
 
 /** What a node's status shows to be possible while there is a complaint. Each list has keys of groups. */
@@ -87,7 +89,11 @@ export function actionableSymptom(host: HostAttributes, other: HostAttributes): 
 
 const parseComplaint: JsonParser<ServiceComplaint> = jsonParser({
   type: 'object',
-  properties: { cause: { type: 'string' }, restart: { enum: ['now', 'later', 'never'] } },
+  properties: {
+    cause: { type: 'string' },
+    restart: { enum: ['now', 'later', 'never'] },
+    isUnconfirmed: { type: 'boolean' },
+  },
   required: ['cause', 'restart'],
 });
 

@@ -4,6 +4,7 @@ import { complaintAttribute } from '../../core/health/report.ts';
 import { type AddressedRequest, addressed, isLoopback, type UnitRequest } from '../../core/network/client-request.ts';
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
+import { awaitsConfirmation } from '../../core/node/recovery/cases.ts';
 import { holdsAny } from '../../core/node/recovery/services.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { isProxyAlive, sendRequest } from '../../io/requests/send.ts';
@@ -116,10 +117,11 @@ export class RequestMonitor {
   }
 
   #newWatch(unit: string): RequestWatch {
-    const { nowMs, programs, log } = this.#parts;
+    const { node, nowMs, programs, log } = this.#parts;
     return new RequestWatch({
       nowMs,
       isProxyAlive,
+      awaitsConfirmation: () => awaitsConfirmation(node(), this.#watched.get(unit)?.service.group.key ?? ''),
       send: (request) => sendRequest(request, timeouts),
       sample: (threadsMax) => programs.sample(unit, threadsMax),
       async tryWithoutClients(request) {

@@ -11,6 +11,7 @@ export interface WatchParts {
   readonly sample: (threadsMax: number) => Promise<UnitSample>;
   readonly tryWithoutClients: (request: AddressedRequest) => Promise<TrialOutcome>;
   readonly isProxyAlive: (request: AddressedRequest) => Promise<boolean>;
+  readonly awaitsConfirmation: () => boolean;
 }
 
 /** It begins with a request, and ends with the next one that passes. */
@@ -20,8 +21,8 @@ interface Wait {
   /** The part of the time that nothing excuses. */
   countedMs: number;
   judgedMs: number;
-  /** The state of the last trial without the unit's clients. */
-  trial?: TrialOutcome | 'running' | undefined;
+  /** The state of the trial without the unit's clients, which confirms a complaint. It is undefined without a complaint. */
+  trial?: 'due' | 'running' | 'fails' | undefined;
   /** When the unit was last stopped after a complaint. */
   stoppedMs?: number | undefined;
 }
@@ -76,11 +77,12 @@ export class RequestWatch {
   }
 
   get complaint(): ServiceComplaint | undefined {
-    if (this.#wait?.trial !== 'fails') return undefined;
-    const { failure, stoppedMs } = this.#wait;
+    if (this.#wait?.trial === undefined) return undefined;
+    const { failure, stoppedMs, trial } = this.#wait;
     return {
       cause: failure.cause,
       restart: stoppedMs === undefined ? 'now' : failure.kind === 'wrong' ? 'never' : 'later',
+      ...(trial !== 'fails' && { isUnconfirmed: true }),
     };
   }
 
@@ -88,7 +90,7 @@ export class RequestWatch {
   serve(request: AddressedRequest): number {
     const nowMs = this.#parts.nowMs();
     if (this.#run === undefined && this.#wait !== undefined)
-      Object.assign(this.#wait, { countedMs: 0, judgedMs: nowMs });
+      Object.assign(this.#wait, { countedMs: 0, judgedMs: nowMs, trial: undefined });
     this.#run ??= { sinceMs: nowMs, hasPassed: false, sentMs: Number.NEGATIVE_INFINITY, pending: 0 };
     const [run, earlier] = [this.#run, this.#wait];
     const judged = earlier === undefined || this.#isJudging ? undefined : this.#judge(earlier, request);
@@ -179,20 +181,21 @@ export class RequestWatch {
         ? patienceMs.restarted + (mayBeStarting ? 2 * this.#startupMs : 0)
         : patienceMs[mayBeStarting ? 'starting' : 'running'];
     if (wait.countedMs < limitMs || wait.trial === 'fails') return;
+    wait.trial = 'due';
     // No client can send a signal.
     if (activity === 'stopped') [wait.trial, run.heldMs] = ['fails', undefined];
-    else await this.#tryWithoutClients(wait, request);
+    else if (this.#parts.awaitsConfirmation()) await this.#tryWithoutClients(wait, request);
   }
 
-  /** It runs only before a complaint, whose recovery would drop the same connections. */
+  /** It runs only in place of a recovery, which would drop the same connections. */
   async #tryWithoutClients(wait: Wait, request: AddressedRequest): Promise<void> {
     const run = this.#run!;
     [this.#isJudging, wait.trial] = [true, 'running'];
     const outcome = await this.#parts.tryWithoutClients(request);
     this.#isJudging = false;
-    wait.trial = run === this.#run ? outcome : undefined;
+    wait.trial = run === this.#run && outcome === 'fails' ? outcome : undefined;
     run.heldMs = outcome === 'passes' ? this.#parts.nowMs() : undefined;
-    if (wait !== this.#wait || wait.trial !== 'passes') return;
+    if (wait !== this.#wait || run !== this.#run || outcome === 'fails') return;
     [run.hasPassed, this.#start, wait.stoppedMs] = [true, 'over', undefined];
     Object.assign(wait, { countedMs: 0, judgedMs: this.#parts.nowMs() });
   }

@@ -3,7 +3,7 @@ import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import type { Complaint } from './complaint.ts';
 
 export interface Facts {
-  readonly complaint: Pick<Complaint, 'stop' | 'restart'>;
+  readonly complaint: Pick<Complaint, 'stop' | 'restart' | 'isUnconfirmed'>;
   readonly sinceUs: Microseconds;
   readonly nowUs: Microseconds;
   /** Until then, a stall of a host may explain the complaint. */
@@ -21,7 +21,7 @@ export interface Facts {
 export type Verdict =
   | {
       readonly action: 'wait';
-      readonly reason: 'stall' | 'restarting' | 'no-better-host' | 'cannot-stop' | 'moved-too-often';
+      readonly reason: 'stall' | 'restarting' | 'no-better-host' | 'cannot-stop' | 'moved-too-often' | 'unconfirmed';
       /** When time alone changes the verdict. */
       readonly untilUs: Microseconds;
     }
@@ -46,11 +46,13 @@ export function arbitrate(facts: Facts): Verdict {
   if (nowUs < facts.stalledUntilUs) return wait('stall', facts.stalledUntilUs);
   if (complaint.restart === 'now' && restartedUs !== undefined && nowUs < restartedUs + restartUs)
     return wait('restarting', restartedUs + restartUs);
-  if (nowUs >= restartDueUs) return { action: 'restart', reason: 'may-help' };
+  if (nowUs >= restartDueUs)
+    return complaint.isUnconfirmed ? wait('unconfirmed') : { action: 'restart', reason: 'may-help' };
   if (!facts.canPeerServe) return wait('no-better-host');
   const isUnstoppable = complaint.stop === 'fails' || (complaint.stop === 'doubtful' && canFence);
   if (isUnstoppable && !canFence) return wait('cannot-stop');
   if (orderedUs === undefined && nowUs < facts.nextMoveUs) return wait('moved-too-often', facts.nextMoveUs);
+  if (complaint.isUnconfirmed) return wait('unconfirmed');
   if (isUnstoppable) return { action: 'fence', reason: 'cannot-stop' };
   const overdueUs = complaint.stop === 'likely' && canFence ? (orderedUs ?? nowUs) + stopUs : never;
   if (nowUs >= overdueUs) return { action: 'fence', reason: 'stop-overdue' };

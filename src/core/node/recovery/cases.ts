@@ -104,6 +104,10 @@ export function settleRecovery(state: NodeState, manager: Manager): void {
   else arm(state.timers, timer, nextUs);
 }
 
+/** Whether this group would be restarted or moved now if its source confirmed the complaint. */
+export const awaitsConfirmation = (state: NodeState, key: string): boolean =>
+  state.recovery?.cases.get(`self service ${serviceOf(state, key)?.keys[0]}`)?.reason === 'unconfirmed';
+
 function hasAnythingToRead(state: NodeState, side: Side): boolean {
   const [hidden, { own, peer }] = [hiddenOn(state, side), state.attributes];
   if ((side === 'self' ? own : peer).has(checkListAttribute) && hasTrouble(checksOn(state, side))) return true;

@@ -112,6 +112,7 @@ function serviceComplaint(state: NodeState, side: Side, service: Service, isOthe
         cause: `on ${state.options[side]}, ${reported.cause}`,
         services: [service],
         subject: { key, index },
+        isUnconfirmed: reported.isUnconfirmed,
         gained: canMove ? [service] : undefined,
       };
     }

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { findingsAttribute, startingAttribute } from '../../../../src/core/findings/report.ts';
 import { complaintAttribute } from '../../../../src/core/health/report.ts';
+import { createRecovery } from '../../../../src/core/node/recovery/recovery-state.ts';
 import { RequestMonitor } from '../../../../src/daemon/requests/monitor.ts';
 import type { ServicePrograms } from '../../../../src/daemon/requests/programs.ts';
 import type { Operation } from '../../../../src/ports/agents.ts';
@@ -14,16 +15,25 @@ vi.mock('../../../../src/io/requests/send.ts', async (original) => ({
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function silentUnit(isHeld = false) {
+function silentUnit(isHeld = false, reason = 'unconfirmed') {
   const { node } = engineOf(configurationOf('node1', { haresources: 'node1 systemd::shop\n' }));
   const groups = node.groups.map((group) => ({ ...group, ownership: 'running' as const }));
+  const [recovery, key] = [createRecovery(), groups[0]!.key];
+  recovery.cases.set(`self service ${key}`, {
+    side: 'self',
+    source: 'service',
+    cause: '',
+    moving: [key],
+    sinceUs: 0,
+    reason,
+  });
   const published = new Map<string, string | undefined>();
   const programs: Partial<ServicePrograms> = {
     sample: async () => ({ states: 'S', cpuMs: 0 }),
     tryWithoutClients: async () => (isHeld ? 'passes' : 'fails'),
   };
   const monitor = new RequestMonitor({
-    node: () => ({ ...node, groups }),
+    node: () => ({ ...node, groups, recovery }),
     nowMs: () => Date.now(),
     programs: programs as ServicePrograms,
     publish: (name, value) => void published.set(name, value),
@@ -65,4 +75,10 @@ it('complains about a lasting outage, unless the clients are its cause', async (
     expect.stringMatching(/8000.*no answer.*"now"/),
     undefined,
   ]);
+});
+
+it('confirms a complaint only when the arbiter waits for that', async () => {
+  const units = [silentUnit(), silentUnit(false, 'no-better-host'), silentUnit(true, 'moved-too-often')];
+  for (const { after } of units) await after(130);
+  expect(units.map(({ complaint }) => JSON.parse(complaint()!).isUnconfirmed)).toEqual([undefined, true, true]);
 });

@@ -31,8 +31,9 @@ function service(changes: Partial<AddressedRequest> = {}) {
     sample: inState('S'),
     isProxyAlive: async () => false,
     tryWithoutClients: trial('fails'),
+    awaitsConfirmation: () => watch.complaint?.isUnconfirmed === true,
   };
-  const watch = new RequestWatch(parts);
+  const watch: RequestWatch = new RequestWatch(parts);
   /** Returns what happened in this time. */
   const run = async (seconds: number, world: Partial<WatchParts> = {}): Promise<string[]> => {
     Object.assign(parts, world);
@@ -42,8 +43,9 @@ function service(changes: Partial<AddressedRequest> = {}) {
       await vi.advanceTimersByTimeAsync(10);
       const shown = watch.isStarting ? 'starting' : watch.failingFor() && 'down';
       if (shown !== undefined && !events.includes(shown)) events.push(shown);
-      if (watch.complaint?.restart === 'now') events.push(watch.noteStop() ? 'hard restart' : 'restart');
-      else if (watch.complaint !== undefined && !events.includes('move')) events.push('move');
+      const confirmed = watch.complaint?.isUnconfirmed ? undefined : watch.complaint;
+      if (confirmed?.restart === 'now') events.push(watch.noteStop() ? 'hard restart' : 'restart');
+      else if (confirmed !== undefined && !events.includes('move')) events.push('move');
       await vi.advanceTimersByTimeAsync(Math.max(1000, delayMs) - 10);
     }
     return events;
@@ -110,6 +112,15 @@ it.each<[string, Partial<WatchParts>, number]>([
   const tryWithoutClients = vi.fn(trial('fails'));
   await service().run(3600, { ...world, tryWithoutClients });
   expect(tryWithoutClients).toHaveBeenCalledTimes(count);
+});
+
+it.each(['passes', 'fails'] as const)('drops no client until a recovery is due, for a trial that %s', async (end) => {
+  const { watch, run } = service();
+  const tryWithoutClients = vi.fn(trial(end, 3000));
+  expect(await run(3600, { send: hangs, tryWithoutClients, awaitsConfirmation: () => false })).toEqual(['down']);
+  expect([tryWithoutClients.mock.calls.length, watch.complaint?.isUnconfirmed]).toEqual([0, true]);
+  const events = await run(10, { awaitsConfirmation: () => true });
+  expect([tryWithoutClients.mock.calls.length, events.includes('hard restart')]).toEqual([1, end === 'fails']);
 });
 
 it('names the clients as the cause, and recovers a hang that follows', async () => {

@@ -8,7 +8,7 @@ import {
   sicknessAttribute,
 } from '../../../../../src/core/health/report.ts';
 import { managerOf } from '../../../../../src/core/node/managers.ts';
-import { settleRecovery } from '../../../../../src/core/node/recovery/cases.ts';
+import { awaitsConfirmation, settleRecovery } from '../../../../../src/core/node/recovery/cases.ts';
 import { complaintsAbout } from '../../../../../src/core/node/recovery/complaint.ts';
 import { countOf, writeEntry } from '../../../../../src/core/node/recovery/ledger.ts';
 import { stopReasonOf } from '../../../../../src/core/node/recovery/placement.ts';
@@ -35,10 +35,10 @@ function set(pair: TwoNodes, node: Name, name: string, value: object | undefined
 }
 
 /** The node that runs `vip` complains about its first resource. */
-function complain(pair: TwoNodes, restart = 'never', fitness = {}): TwoNodes {
+function complain(pair: TwoNodes, restart = 'never', fitness = {}, isUnconfirmed = false): TwoNodes {
   const name = complaintAttribute(nodeOf(pair, 'node1').groups[0]!.configuration.resources[0]!.written);
   set(pair, holder(pair), fitnessAttribute, { rescues: [], restarts: ['vip'], moves: ['vip'], ...fitness });
-  return set(pair, holder(pair), name, { cause: 'the request fails', restart }).run(1000);
+  return set(pair, holder(pair), name, { cause: 'the request fails', restart, isUnconfirmed }).run(1000);
 }
 
 function check(pair: TwoNodes, node: Name, state: 'passing' | 'failing'): TwoNodes {
@@ -63,6 +63,31 @@ it('restarts a service that cannot move every five minutes', () => {
   const pair = complain(settled(), 'later', { moves: [] }).run(298_000);
   expect(pair.operations).toEqual([]);
   expect(pair.run(2000).operations).toContain('node1 start vip#0');
+});
+
+it.each([
+  ['now', {}, 0],
+  ['never', {}, 0],
+  ['later', { moves: [] }, 299_000],
+])('asks for a confirmation in place of a recovery (%s)', (restart, fitness, dueMs) => {
+  const pair = complain(settled(), restart, fitness, true);
+  const isAsked = (): boolean => awaitsConfirmation(nodeOf(pair, 'node1'), 'vip');
+  expect(isAsked()).toBe(dueMs === 0);
+  pair.run(dueMs + 5000);
+  expect([isAsked(), pair.operations]).toEqual([true, []]);
+  expect(complain(pair, restart, fitness).operations).toContain('node1 stop vip#0');
+});
+
+it('asks for no confirmation while no recovery is possible, or the ledger forbids it', () => {
+  const stuck = complain(settled(), 'now', { restarts: [], moves: [] }, true).run(600_000);
+  expect(awaitsConfirmation(nodeOf(stuck, 'node1'), 'vip')).toBe(false);
+  const pair = complain(complain(complain(settled())), 'never', {}, true).run(590_000);
+  expect([awaitsConfirmation(nodeOf(pair, 'node1'), 'vip'), problems(pair, 'node2')]).toEqual([
+    false,
+    ['recovery-waits'],
+  ]);
+  pair.run(20_000);
+  expect([awaitsConfirmation(nodeOf(pair, 'node1'), 'vip'), holder(pair)]).toEqual([true, 'node1']);
 });
 
 it('keeps a service off the node that it has left, until a cleanup on either node', () => {
