@@ -14,8 +14,8 @@ const resumable = (file: string, ...args: string[]): Program => ({
 /** Every path begins with this one, so no test file is without a suite. */
 const everyOtherFile = '';
 
-/** Both modes get the same number of seeds. The release tier runs the simulator's standard batches. */
-const plainSeeds = { ci: ['--seeds', '4'] };
+/** Both modes get the same number of seeds. The rotation runs the simulator's standard batches. */
+const plainSeeds = { ci: ['--seeds', '4'], gate: ['--minutes', '5'] };
 const witnessSeeds = { ci: ['--seeds', '2'] };
 /** The long batches in vitest's files then have the sizes that they state with support/size.ts. */
 const shortBatches = { ci: ['--mode=short'] };
@@ -139,7 +139,7 @@ export const suites: readonly Suite[] = [
     purpose: 'The checks catch each listed fault of the product',
     tier: 'ci',
     program: resumable('simulation/simulator/mutants.ts'),
-    args: { ci: ['--short'] },
+    args: { ci: ['--short'], gate: [] },
     needs: ['history'],
     aliases: ['sim:mutants'],
     load: 'computes',
@@ -157,7 +157,7 @@ export const suites: readonly Suite[] = [
     purpose: "That simulation catches changes of the manager's conditions",
     tier: 'ci',
     program: program('simulation/postgresql/mutants.ts'),
-    args: { ci: ['--seeds', '0'], release: ['--judged'] },
+    args: { ci: ['--seeds', '0'], rotation: ['--judged'] },
     load: 'computes',
   },
   {
@@ -165,7 +165,7 @@ export const suites: readonly Suite[] = [
     purpose: 'Real daemons in network namespaces',
     tier: 'ci',
     program: resumable('system/lab/run.ts'),
-    args: { ci: ['--slice', '--jobs', '2'] },
+    args: { ci: ['--slice', '--jobs', '2'], gate: [] },
     needs: ['namespaces'],
     someNeed: ['utilities', 'agents', 'witnesses', 'heartbeat'],
     load: 'waits',
@@ -222,7 +222,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'deb',
     purpose: 'The installation, upgrade and removal of the package',
-    tier: 'release',
+    tier: 'gate',
     program: program('system/hosts/deb.ts'),
     needs: ['hosts', 'history'],
     load: 'waits',
@@ -230,7 +230,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'package-deb',
     purpose: 'Upgrades from the previous release to a private Node.js, and to another one',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/hosts/private-node.ts', 'deb'),
     needs: ['hosts', 'history', 'conda'],
     load: 'alone',
@@ -238,7 +238,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'package-rpm',
     purpose: 'rpmlint, and the installation, upgrade and removal of the RPM',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/hosts/private-node.ts', 'rpm'),
     needs: ['hosts', 'rpm', 'conda'],
     load: 'alone',
@@ -246,7 +246,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'package-tar',
     purpose: 'The installation, upgrade and removal of the tarball',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/hosts/private-node.ts', 'tar'),
     needs: ['hosts', 'conda'],
     load: 'alone',
@@ -254,7 +254,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'container',
     purpose: 'The container image under podman: stop, kill, pause, recreate and the Compose file',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/container/main.ts'),
     needs: ['hosts'],
     load: 'alone',
@@ -262,7 +262,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'package-arm64',
     purpose: 'The arm64 tarball moves an address under emulation',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/hosts/arm64.ts'),
     needs: ['hosts', 'binfmt'],
     load: 'alone',
@@ -270,7 +270,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'release-script',
     purpose: 'The release script refuses bad keys and arguments, and actionlint accepts the workflows',
-    tier: 'release',
+    tier: 'rotation',
     program: vitest('system/repository/'),
     needs: ['signing', 'conda'],
     load: 'computes',
@@ -278,7 +278,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'repository',
     purpose: 'Hosts install and upgrade from the signed repositories of a release, and refuse changed files',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/repository/main.ts'),
     needs: ['hosts', 'history', 'signing'],
     load: 'alone',
@@ -286,7 +286,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'sim-long',
     purpose: 'The fixed cases that simulate for a long time',
-    tier: 'release',
+    tier: 'rotation',
     program: vitest(
       'simulation/simulator/at-rest.test.ts',
       'simulation/simulator/crm-runs.test.ts',
@@ -303,7 +303,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'mutants-generated',
     purpose: 'The checks catch a change of any safety-critical condition',
-    tier: 'release',
+    tier: 'rotation',
     program: program('simulation/simulator/mutants.ts', '--generated'),
     needs: ['history'],
     load: 'computes',
@@ -311,7 +311,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'sim-store',
     purpose: 'Simulated commits that are interrupted at every step',
-    tier: 'release',
+    tier: 'gate',
     program: program('simulation/store/main.ts'),
     aliases: ['sim:store'],
     load: 'computes',
@@ -319,23 +319,23 @@ export const suites: readonly Suite[] = [
   {
     name: 'store',
     purpose: 'Commits to real files by processes that are killed',
-    tier: 'release',
+    tier: 'rotation',
     program: program('simulation/store/real/main.ts'),
     load: 'computes',
   },
   {
     name: 'fuzz',
     purpose: 'Damaged packets change only counters',
-    tier: 'release',
+    tier: 'gate',
     program: program('unit/fuzz/main.ts'),
     load: 'computes',
   },
   {
     name: 'scheduler-random',
     purpose: 'The scheduler agrees with crm_simulate',
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/scheduler/run-random.ts'),
-    args: { release: ['--everyday', '--seeds', '600'] },
+    args: { rotation: ['--everyday', '--seeds', '600'] },
     someNeed: ['crm_simulate'],
     aliases: ['test:policy-random'],
     load: 'computes',
@@ -343,7 +343,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'fencing',
     purpose: 'Stock fence agents against simulated BMCs',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('system/fencing/run.ts'),
     needs: ['namespaces', 'ipmi'],
     load: 'waits',
@@ -351,7 +351,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'agents',
     purpose: 'Stock resource agents, and ocf-tester on the built-in ones',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('compatibility/stock-agents/run.ts'),
     needs: ['root', 'namespaces', 'agents', 'services'],
     load: 'waits',
@@ -359,7 +359,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'recipes',
     purpose: 'The recipes, with real servers and clients',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('system/lab/recipes/run.ts'),
     needs: ['root', 'namespaces'],
     someNeed: ['agents', 'services'],
@@ -368,7 +368,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'peers',
     purpose: 'A pair of Pairbeat and Heartbeat 3',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('compatibility/peers/run.ts'),
     needs: ['namespaces', 'heartbeat'],
     load: 'waits',
@@ -376,7 +376,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'verdicts',
     purpose: 'Pairbeat and Heartbeat 3 accept the same files',
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/verdicts/main.ts'),
     needs: ['namespaces', 'heartbeat'],
     load: 'waits',
@@ -384,7 +384,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'pacemaker',
     purpose: "Pairbeat and Pacemaker run each other's configuration",
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/pacemaker/run.ts'),
     needs: ['root', 'namespaces', 'agents', 'pacemaker'],
     load: 'waits',
@@ -392,7 +392,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'hosts',
     purpose: 'The test hosts themselves',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/hosts/check.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -400,7 +400,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'contact',
     purpose: 'Nodes that cannot meet, also behind firewalld and ufw',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/hosts/contact.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -408,7 +408,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'apt',
     purpose: "The packages beside Pacemaker's, and in their place",
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/hosts/apt.ts'),
     needs: ['hosts', 'history'],
     load: 'waits',
@@ -416,7 +416,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'manual',
     purpose: 'The commands of the tutorials and maintenance pages',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/manual/run.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -424,7 +424,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-fencing',
     purpose: 'pairbeat add fencing with the stock agents, also interrupted',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/fencing.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -432,7 +432,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-fencing-agent',
     purpose: 'pairbeat add fencing with the stock agent of a power strip',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/fencing-agent.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -440,7 +440,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-cord',
     purpose: 'A pulled cord also ends the BMC: the status says so, and a witness or a power strip covers it',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/cord.ts'),
     needs: ['hosts', 'witnesses', 'compiler'],
     load: 'waits',
@@ -448,7 +448,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-cord-volume',
     purpose: "The same with a volume's writes, on real DRBD and softdog",
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/cord-volume.ts'),
     needs: ['hosts', 'kernels', 'witnesses'],
     load: 'alone',
@@ -456,7 +456,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'ansible',
     purpose: 'The Ansible role sets up, changes and upgrades a pair',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/ansible/run.ts'),
     needs: ['hosts', 'history', 'rpm'],
     load: 'waits',
@@ -464,7 +464,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'host-recipes',
     purpose: 'Every recipe as its page says, from the package on Debian 13',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/recipes/run.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -472,7 +472,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'host-recipes-lvs',
     purpose: 'The LVS recipe with direct routing, persistence and NAT, on hosts with their own kernels',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/recipes/lvs.ts'),
     needs: ['hosts', 'kernels'],
     load: 'alone',
@@ -480,7 +480,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'postgresql-server',
     purpose: 'Start, promotion and rejoin of PostgreSQL 13 to 18 on loopback',
-    tier: 'release',
+    tier: 'rotation',
     program: vitest('system/postgresql-server/'),
     needs: ['root', 'conda'],
     load: 'alone',
@@ -488,7 +488,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'postgresql-15',
     purpose: 'Faults of a pair with PostgreSQL 15 on Debian 12, under writing clients',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('system/postgresql/run.ts', '15'),
     needs: ['hosts', 'witnesses', 'compiler'],
     load: 'waits',
@@ -496,7 +496,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'postgresql-17',
     purpose: 'Faults of a pair with PostgreSQL 17 on Debian 13, under writing clients',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('system/postgresql/run.ts', '17'),
     needs: ['hosts', 'witnesses', 'compiler'],
     load: 'waits',
@@ -504,7 +504,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'postgresql-units',
     purpose: "Debian's backup units keep running, and start no server",
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/postgresql/operation/main.ts', 'units'),
     needs: ['hosts'],
     load: 'waits',
@@ -512,7 +512,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'postgresql-restore',
     purpose: 'The page on pgBackRest: backups, and restores to a point in time',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/postgresql/operation/main.ts', 'restore'),
     needs: ['hosts'],
     load: 'waits',
@@ -520,7 +520,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'postgresql-endurance',
     purpose: '20 power cuts and moves with pgBackRest, a subscriber and a full pool',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/postgresql/operation/main.ts', 'endurance'),
     needs: ['hosts'],
     load: 'waits',
@@ -528,7 +528,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'postgresql-upgrade',
     purpose: 'A database pair of the previous release is upgraded under writing clients',
-    tier: 'release',
+    tier: 'gate',
     program: program('system/postgresql/operation/main.ts', 'upgrade'),
     needs: ['hosts', 'history'],
     load: 'waits',
@@ -536,7 +536,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'postgresql-upgrade-1.1.0',
     purpose: 'The same from release 1.1.0',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/postgresql/operation/main.ts', 'upgrade-1.1.0'),
     needs: ['hosts', 'history'],
     load: 'waits',
@@ -544,7 +544,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'upgrade',
     purpose: 'Pairs of earlier releases are upgraded and then equal a new pair, in both modes and with a witness',
-    tier: 'release',
+    tier: 'gate',
     program: program('system/tasks/upgrade.ts'),
     needs: ['hosts', 'history', 'witnesses', 'compiler'],
     load: 'waits',
@@ -552,7 +552,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'upgrade-volume',
     purpose: 'A pair with a volume and copied files of the previous release is upgraded under writing clients',
-    tier: 'release',
+    tier: 'gate',
     program: program('system/tasks/upgrade-volume.ts'),
     needs: ['hosts', 'kernels', 'history'],
     load: 'alone',
@@ -560,7 +560,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'contract-hosts',
     purpose: 'init, add, patch and remove keep the --json fields of every release',
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/contract/host-answers.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -568,7 +568,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'upgrade-system',
     purpose: 'A database pair goes from Debian 12 to 13, and from PostgreSQL 15 to 17, under writing clients',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/upgrade-system.ts'),
     needs: ['hosts'],
     load: 'alone',
@@ -576,7 +576,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-patch',
     purpose: 'pairbeat patch with good and broken packages, reboots and interruptions, under writing clients',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/patch.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -584,7 +584,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'sick-hosts',
     purpose: 'A host with a failed or hung disk, or a silent systemd, gives way to its peer',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/sick-hosts/sick.ts'),
     needs: ['hosts', 'witnesses'],
     load: 'waits',
@@ -592,7 +592,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'busy-hosts',
     purpose: 'Thirty minutes of load and a stall of both disks move, restart and fence nothing',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/sick-hosts/busy.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -600,7 +600,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'durable-files',
     purpose: 'A power cut after each command that writes without a daemon',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/durable/main.ts', 'files'),
     needs: ['hosts'],
     load: 'waits',
@@ -608,7 +608,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'durable-haresources',
     purpose: 'The same on a running pair in haresources mode',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/durable/main.ts', 'haresources'),
     needs: ['hosts', 'witnesses'],
     load: 'waits',
@@ -616,7 +616,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'durable-crm',
     purpose: 'The same for init, its undo, commits and add postgresql',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/durable/main.ts', 'crm'),
     needs: ['hosts'],
     load: 'waits',
@@ -624,7 +624,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'blackouts',
     purpose: 'Both daemons return after each of thirty power cuts of both hosts',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/power-cuts/repeated.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -632,7 +632,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'first-pair',
     purpose: 'pairbeat init on Debian 12 hosts without Node.js',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('system/first-pair/run.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -640,7 +640,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-replace',
     purpose: 'pairbeat replace with new and cloned hosts under writing clients, and init with sudo-rs',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/replace.ts'),
     needs: ['hosts', 'witnesses', 'compiler'],
     load: 'waits',
@@ -648,7 +648,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-restore',
     purpose: 'pairbeat backup, and pairbeat restore onto two wiped hosts, with PostgreSQL and the web page',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/restore.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -656,7 +656,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-alert',
     purpose: 'pairbeat add alert with a real mail server and a login, also when it is interrupted',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/alert.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -664,7 +664,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-planned',
     purpose: 'add, patch, replace and remove send two mails, and a fault in the middle of a patch sends a PROBLEM',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/planned.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -672,7 +672,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-web',
     purpose: 'pairbeat add web gives a page that a client trusts, also when it is interrupted',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/web.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -680,7 +680,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'requests',
     purpose: 'A request finds a hung or failing service, and the drill sends it from the other host',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/requests/run.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -688,7 +688,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'rehearsal',
     purpose: 'A rehearsal names drift, changes nothing outside its sandbox, and gives way to a takeover',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/rehearsal/main.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -696,7 +696,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'compose',
     purpose: 'A Compose project moves, recovers and survives a power cut, and never runs twice',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/compose.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -704,7 +704,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'units',
     purpose: 'Only the cluster starts a managed systemd unit, in both modes and after an upgrade',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/units/run.ts'),
     needs: ['hosts', 'history'],
     load: 'waits',
@@ -712,7 +712,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-files',
     purpose: '"pairbeat add files" carries a renewal by certbot, and survives conflicts, restores and power cuts',
-    tier: 'release',
+    tier: 'gate',
     program: program('system/tasks/files.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -720,7 +720,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-data',
     purpose: 'A unit stays with its local data, and logs or caches are no such data',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/data.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -728,7 +728,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-no-data',
     purpose: 'nginx, HAProxy, Apache and a stateless application get no finding about data in half an hour under load',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/no-data.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -736,7 +736,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-independent',
     purpose: 'A service beside the group, a DNS server in its own group, and timers survive moves',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/independent.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -744,7 +744,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-services',
     purpose: 'Services, addresses and a database are added and removed under clients, also with interruptions',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/services.ts'),
     needs: ['hosts', 'witnesses', 'compiler'],
     load: 'waits',
@@ -752,7 +752,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-witness',
     purpose: 'pairbeat add witness with etcd and qnetd in both modes: its mails, its undo and its resumption',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/witness.ts'),
     needs: ['hosts', 'witnesses'],
     load: 'waits',
@@ -760,7 +760,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-watchdog',
     purpose: "pairbeat add witness prepares a real softdog, under Ubuntu's blacklist and Raspberry Pi OS's drop-in",
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/watchdog.ts'),
     needs: ['hosts', 'kernels', 'witnesses'],
     load: 'alone',
@@ -768,7 +768,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-volume',
     purpose: 'A volume and PostgreSQL lose no acknowledged write, on hosts with real DRBD and softdog',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/volume.ts'),
     needs: ['hosts', 'kernels', 'witnesses'],
     load: 'alone',
@@ -776,7 +776,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-volume-cuts',
     purpose: 'A folder becomes a volume in spite of a power cut at each step',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up'),
     needs: ['hosts', 'kernels'],
     load: 'alone',
@@ -784,7 +784,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-volume-cuts-etcd',
     purpose: 'The same with etcd and softdog',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up', '--etcd-first'),
     needs: ['hosts', 'kernels', 'witnesses'],
     load: 'alone',
@@ -792,7 +792,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-volume-remove-cut',
     purpose: 'The host that keeps a removed volume mounts it after a power cut, without the host of the command',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/volume.ts', 'remove-cut', '--deadtime', '10'),
     needs: ['hosts', 'kernels'],
     load: 'alone',
@@ -800,7 +800,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-volume-no-handler',
     purpose: "The judge of the volume's stories finds the writes that DRBD loses without its fencing",
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/volume.ts', 'no-handler', '--deadtime', '10'),
     needs: ['hosts', 'kernels'],
     load: 'alone',
@@ -808,7 +808,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'compose-volume',
     purpose: "A Compose project's databases on volumes lose no write in ten moves and power cuts, and never run twice",
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/compose-volume.ts'),
     needs: ['hosts', 'kernels'],
     load: 'alone',
@@ -816,7 +816,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'task-volume-life',
     purpose: 'The recipes for MariaDB and NFS on a volume, and the commands that grow, repair and remove one',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/tasks/volume-life.ts'),
     needs: ['hosts', 'kernels'],
     load: 'alone',
@@ -824,7 +824,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'judge',
     purpose: 'After neglect or a harmless change, the verdict foretells what a client gets from a failover',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/judge/run.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -832,7 +832,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'pcs',
     purpose: 'The commands of pcs, Ansible and Checkmk',
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/pcs/run.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -840,7 +840,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'move-in',
     purpose: 'The switch of a running pair from Pacemaker or keepalived',
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/move-in/run.ts'),
     needs: ['hosts'],
     load: 'waits',
@@ -848,7 +848,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'network-managers',
     purpose: 'Recovery beside keepalived when network managers restart',
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/network-managers/run.ts'),
     needs: ['hosts', 'witnesses'],
     load: 'waits',
@@ -856,7 +856,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'story',
     purpose: 'A web site on PostgreSQL, through failures and upgrades',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/week/story/main.ts'),
     needs: ['hosts', 'history'],
     load: 'waits',
@@ -864,7 +864,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'week-matrix',
     purpose: 'The installed package recovers from accidents in unusual states',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('system/week/matrix/main.ts'),
     needs: ['hosts', 'history', 'witnesses'],
     load: 'waits',
@@ -872,7 +872,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'witness',
     purpose: 'Real etcd and qnetd, through power cuts, splits and hangs',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('system/lab/witness/run.ts'),
     needs: ['namespaces', 'witnesses'],
     load: 'alone',
@@ -880,7 +880,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'keepalived',
     purpose: 'Generated keepalived files behave the same after the import',
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/keepalived/run.ts'),
     needs: ['root', 'namespaces', 'keepalived'],
     load: 'alone',
@@ -888,7 +888,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'hostile',
     purpose: 'Floods, greedy clients, damaged files and exhausted machines',
-    tier: 'release',
+    tier: 'rotation',
     program: resumable('system/lab/hostile/main.ts'),
     needs: ['namespaces'],
     load: 'alone',
@@ -896,7 +896,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'chaos',
     purpose: 'Real daemons under random faults',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/chaos/main.ts'),
     needs: ['namespaces'],
     someNeed: ['agents'],
@@ -905,7 +905,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'differential',
     purpose: "Pacemaker's recorded behaviour, on whole hosts",
-    tier: 'release',
+    tier: 'rotation',
     program: program('compatibility/differential/run.ts'),
     needs: ['hosts'],
     load: 'alone',
@@ -913,7 +913,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'kernel',
     purpose: 'DRBD, LVS and watchdogs on virtual machines',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/kernel/run.ts'),
     needs: ['hosts', 'qemu', 'witnesses'],
     load: 'alone',
@@ -921,7 +921,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'overload',
     purpose: 'The installed package beside 40 busy loops',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/week/overload.ts'),
     needs: ['hosts'],
     load: 'alone',
@@ -929,7 +929,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'soak',
     purpose: 'Memory, descriptors and disk use do not grow',
-    tier: 'release',
+    tier: 'rotation',
     program: program('system/week/soak/main.ts'),
     needs: ['hosts'],
     load: 'alone',

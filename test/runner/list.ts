@@ -10,7 +10,7 @@ export function listSuites(suites: readonly Suite[]): string {
   });
   return [
     textTable(['SUITE', 'TIER', 'PURPOSE', 'NEEDS'], rows),
-    'A suite also runs in the tiers after its own. Only some of its tests need a requirement in parentheses.',
+    'The gate includes the ci tier, which includes the quick tier. Only some tests need a requirement in parentheses.',
     listRequirements(),
   ].join('\n\n');
 }

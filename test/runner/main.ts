@@ -27,7 +27,7 @@ interface Options {
 
 const allRuns = join(projectRoot, 'tmp/test-runs');
 /** These limits only end a suite that hangs. */
-const suiteLimitMinutes: Readonly<Record<Tier, number>> = { quick: 30, ci: 60, release: 720 };
+const suiteLimitMinutes: Readonly<Record<Tier, number>> = { quick: 30, ci: 60, gate: 180, rotation: 720 };
 
 const command: Command = new Command('npm test --')
   .description('Runs a tier of the tests, or one suite. Without arguments, it runs the quick tier.')
@@ -54,7 +54,7 @@ async function main(): Promise<number> {
   if (plan === undefined) return runBenchmark();
   if (args.includes('--help') || args.includes('--list')) return askProgram(plan.jobs[0]!);
   if (!options.list) return run(plan, selection);
-  console.log(listSuites(plan.jobs.map(({ suite }) => suite)));
+  console.log(listSuites(givenSelection() === undefined ? suites : plan.jobs.map(({ suite }) => suite)));
   return 0;
 }
 
@@ -66,7 +66,7 @@ function givenSelection(): Selection | undefined {
 }
 
 function defaultSelection(): Selection {
-  if (!continues) return { kind: 'tier', tier: options.list ? 'release' : 'quick' };
+  if (!continues) return { kind: 'tier', tier: 'quick' };
   return RunStore.latestSelection(allRuns) ?? command.error('There is no run to continue. Start one with "npm test".');
 }
 

@@ -93,7 +93,7 @@ describe('a skip', () => {
     expect(text.match(/.*no etcd/g)).toEqual(['skipped one, 2 tests: no etcd']);
   });
 
-  it.each(['ci', 'release'] as const)('fails in the %s tier', async (tier) => {
+  it.each(['ci', 'gate', 'rotation'] as const)('fails in the %s tier', async (tier) => {
     expect(await run(skipping, {}, tier)).toMatchObject({ hasPassed: false, count: '1 passed, 2 failed' });
   });
 

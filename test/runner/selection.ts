@@ -1,4 +1,5 @@
 /** Turns the command line's choice into the suites to run, each with its arguments. */
+import { isDeepStrictEqual } from 'node:util';
 import { type Benchmark, type Suite, type Tier, tiers } from './suite.ts';
 
 export type Selection =
@@ -31,16 +32,27 @@ export const namedFiles: Suite = {
 export function planOf(suites: readonly Suite[], selection: Selection): Plan | undefined {
   if (selection.kind === 'tier') {
     const { tier } = selection;
-    const included = suites.filter((suite) => tiers.indexOf(suite.tier) <= tiers.indexOf(tier));
-    return { name: tier, tier, jobs: included.map((suite) => ({ suite, args: suite.args?.[tier] ?? [] })) };
+    return { name: tier, tier, jobs: jobsOf(suites, tier) };
   }
   const { name, tier } = selection;
   const isPath = name.includes('/') || name.endsWith('.test.ts');
   const suite = isPath ? namedFiles : suites.find((one) => namesOf(one, 'test').includes(name));
   if (suite === undefined) return undefined;
-  const ofTier = (tier && suite.args?.[tier]) ?? [];
+  const ofTier = tier === undefined ? [] : argsOf(suite, tier);
   const args = [...(isPath ? [name] : ofTier), ...selection.args];
   return { name: suite.name, tier: tier ?? suite.tier, jobs: [{ suite, args }] };
+}
+
+export function jobsOf(suites: readonly Suite[], tier: Tier): Job[] {
+  const isWholeInGate = (suite: Suite): boolean =>
+    suite.tier !== 'rotation' && isDeepStrictEqual(argsOf(suite, 'gate'), argsOf(suite, 'rotation'));
+  return suites
+    .filter((suite) => (tier === 'rotation' ? !isWholeInGate(suite) : tiers.indexOf(suite.tier) <= tiers.indexOf(tier)))
+    .map((suite) => ({ suite, args: argsOf(suite, tier) }));
+}
+
+function argsOf({ args }: Suite, tier: Tier): readonly string[] {
+  return args?.[tier] ?? (tier === 'gate' ? args?.ci : undefined) ?? [];
 }
 
 export function findBenchmark(benchmarks: readonly Benchmark[], name: string): Benchmark | undefined {

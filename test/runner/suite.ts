@@ -1,8 +1,8 @@
 /** The types of the tables in test/suites.ts and test/benchmarks.ts. */
 import type { RequirementName } from './requirements.ts';
 
-/** Each tier includes the suites of the tiers before it. */
-export const tiers = ['quick', 'ci', 'release'] as const;
+/** Each tier includes the suites of the tiers before it. The rotation omits those that the gate runs in the same form. */
+export const tiers = ['quick', 'ci', 'gate', 'rotation'] as const;
 export type Tier = (typeof tiers)[number];
 
 export type Program =
@@ -19,7 +19,7 @@ export interface Suite {
   /** The first tier that runs the suite. */
   readonly tier: Tier;
   readonly program: Program;
-  /** The program's arguments in each tier. A tier that is not listed passes none. */
+  /** The program's arguments in each tier. The gate defaults to those of `ci`, and any other tier to none. */
   readonly args?: Readonly<Partial<Record<Tier, readonly string[]>>>;
   /** If one of these is missing, the whole suite is skipped. */
   readonly needs?: readonly RequirementName[];

@@ -5,7 +5,7 @@ import { benchmarks } from '../benchmarks.ts';
 import { suites } from '../suites.ts';
 import { projectRoot } from '../support/project-root.ts';
 import { findBenchmark, namesOf, planOf } from './selection.ts';
-import { type Tier, tiers } from './suite.ts';
+import { type Suite, type Tier, tiers } from './suite.ts';
 import { pathsOf, suiteOfFile, vitestFiles } from './vitest-files.ts';
 
 const files = vitestFiles();
@@ -34,13 +34,16 @@ it('no two suites or tiers have the same name', () => {
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });
 
-it('the release tier runs every suite', () => {
-  expect(jobsOf('release').map(({ suite }) => suite)).toEqual(suites);
+it('the full form of every suite runs either in the gate or in the rotation', () => {
+  const jobs = [...jobsOf('gate'), ...jobsOf('rotation')];
+  const fullRuns = (suite: Suite) =>
+    jobs.filter((job) => job.suite === suite && job.args.join() === (suite.args?.rotation ?? []).join());
+  expect(suites.filter((suite) => fullRuns(suite).length !== 1)).toEqual([]);
 });
 
-it('only the CI tier shortens the batches of vitest', () => {
+it('only the CI tier and the gate shorten the batches of vitest', () => {
   const isShort = (tier: Tier): boolean => jobsOf(tier).some(({ args }) => args.includes('--mode=short'));
-  expect(tiers.filter(isShort)).toEqual(['ci']);
+  expect(tiers.filter(isShort)).toEqual(['ci', 'gate']);
 });
 
 it.each([

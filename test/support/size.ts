@@ -7,7 +7,7 @@ export function sized<Size>({ ci, full }: { readonly ci: Size; readonly full: Si
   return process.env[shortVariable] ? ci : full;
 }
 
-/** Returns cases that the CI tier leaves to the release tier. */
+/** Returns cases that the CI tier leaves to the rotation. */
 export function beyondCi<const Case>(...cases: Case[]): Case[] {
   return sized({ ci: [], full: cases });
 }

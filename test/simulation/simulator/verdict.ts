@@ -23,7 +23,7 @@ export interface Standard {
   readonly faultsPerMinute?: number;
 }
 
-/** The batch of the release tier. */
+/** The batch of the rotation. */
 export const standard: Standard = {
   seeds: 900,
   hoursMin: 100,
