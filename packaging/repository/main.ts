@@ -3,6 +3,8 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync } fro
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { Command } from 'commander';
+import { judgeRecord } from '../../test/runner/record.ts';
+import { suites } from '../../test/suites.ts';
 import { debianTools } from '../debian.ts';
 import { runtimeLicenses } from '../runtime/licenses.ts';
 import { readRuntime } from '../runtime/runtime.ts';
@@ -41,6 +43,7 @@ function release(tag: string, nodes: readonly string[]): void {
     );
   releaseAddress(root, process.env);
   checkTag(root, tag);
+  checkRecords();
   if (existsSync(output)) throw new BuildError(`${output} exists from an earlier run. Remove it first.`);
   checkRuntimes(nodes);
   process.umask(0o022);
@@ -53,6 +56,13 @@ function release(tag: string, nodes: readonly string[]): void {
   }
   console.log(`\nWritten to ${output}:`);
   for (const file of filesBelow(output)) console.log(`  ${file.slice(1)}`);
+}
+
+function checkRecords(): void {
+  const verdicts = [judgeRecord(root, 'gate', suites), judgeRecord(root, 'rotation', suites)];
+  const text = verdicts.flatMap(({ lines }) => lines).join('\n');
+  if (!verdicts.every(({ hasPassed }) => hasPassed)) throw new BuildError(text);
+  console.log(text);
 }
 
 /** The version of Node.js is part of a package's version, and the one `pairbeat-crm` must fit both architectures. */

@@ -11,6 +11,8 @@ import { askProgram, launchOf, prepare } from './launch.ts';
 import { listSuites } from './list.ts';
 import { lockFolder } from './lock.ts';
 import { findMistake } from './mistakes.ts';
+import type { RecordedTier } from './record.ts';
+import { runRecorded } from './recorded-run.ts';
 import { dueJobs, runPlan } from './run-plan.ts';
 import { RunStore } from './run-store.ts';
 import { findBenchmark, type Plan, planOf, type Selection } from './selection.ts';
@@ -23,6 +25,7 @@ interface Options {
   readonly list?: true;
   readonly resume?: true;
   readonly failed?: true;
+  readonly minutes?: number;
 }
 
 const allRuns = join(projectRoot, 'tmp/test-runs');
@@ -37,6 +40,7 @@ const command: Command = new Command('npm test --')
   .addOption(new Option('--list', 'print the table of suites').conflicts(['resume', 'failed']))
   .option('--resume', 'continue an interrupted run')
   .option('--failed', 'repeat the tests that failed')
+  .option('--minutes <number>', 'begin no suite of the gate or the rotation after this time', Number)
   .passThroughOptions()
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse();
@@ -53,7 +57,10 @@ async function main(): Promise<number> {
   const plan = planOf(suites, selection);
   if (plan === undefined) return runBenchmark();
   if (args.includes('--help') || args.includes('--list')) return askProgram(plan.jobs[0]!);
-  if (!options.list) return run(plan, selection);
+  const isRecorded = selection.kind === 'tier' && (plan.tier === 'gate' || plan.tier === 'rotation');
+  if (options.minutes !== undefined && !(isRecorded && options.minutes > 0))
+    command.error('--minutes needs a positive number, and "--tier gate" or "--tier rotation" without a suite.');
+  if (!options.list) return isRecorded ? runPart(plan.tier) : run(plan, selection);
   console.log(listSuites(givenSelection() === undefined ? suites : plan.jobs.map(({ suite }) => suite)));
   return 0;
 }
@@ -77,10 +84,36 @@ function runBenchmark(): Promise<number> {
   return runTool(benchmark, args);
 }
 
+async function lock(run: string): Promise<void> {
+  if (!(await lockFolder(join(allRuns, run))))
+    command.error(`Another run of "${run}" is under way in this checkout. Wait for its end.`);
+}
+
+function abortOnSignals(interruption: AbortController): void {
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort());
+  process.stdout.on('error', () => interruption.abort());
+}
+
+async function runPart(tier: RecordedTier): Promise<number> {
+  if (continues) command.error(`The ${tier} always continues its record. Leave out --resume and --failed.`);
+  await lock(tier);
+  const interruption = new AbortController();
+  return runRecorded(tier, suites, {
+    checkout: projectRoot,
+    env: process.env,
+    store: new RunStore(join(allRuns, tier), new Date().toISOString()),
+    prepare: (jobs) => prepare(jobs, tier).finally(() => abortOnSignals(interruption)),
+    launchOf,
+    print: console.log,
+    mode: { kind: 'tier', limitMs: suiteLimitMinutes[tier] * 60_000 },
+    interruption: interruption.signal,
+    minutes: options.minutes ?? Number.POSITIVE_INFINITY,
+  });
+}
+
 async function run(plan: Plan, selection: Selection): Promise<number> {
   const store = new RunStore(allRuns, plan.name);
-  if (!(await lockFolder(store.folder)))
-    command.error(`Another run of "${plan.name}" is under way in this checkout. Wait for its end.`);
+  await lock(plan.name);
   if (!continues) store.clear();
   else if (!isDeepStrictEqual(store.selection(), selection))
     command.error(`There is no run of ${plan.name} with these arguments to continue. Leave out --resume and --failed.`);
@@ -101,8 +134,7 @@ async function run(plan: Plan, selection: Selection): Promise<number> {
   }
 
   const interruption = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort());
-  process.stdout.on('error', () => interruption.abort());
+  abortOnSignals(interruption);
   const limitMs = suiteLimitMinutes[plan.tier] * 60_000;
   await runPlan(plan, {
     store,

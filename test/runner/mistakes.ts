@@ -7,7 +7,7 @@ const ownOptions = ['tier', 'resume', 'failed'];
 
 /** `words` are the name of the suite and its arguments. */
 export function findMistake(words: readonly string[]): string | undefined {
-  const ofNpm = [...ownOptions, 'list'].find((option) => process.env[`npm_config_${option}`] !== undefined);
+  const ofNpm = [...ownOptions, 'list', 'minutes'].find((option) => process.env[`npm_config_${option}`] !== undefined);
   if (ofNpm !== undefined) return `npm has taken --${ofNpm} as its own option. Write "npm test -- --${ofNpm}".`;
   const late = ownOptions.find((option) => words.some((word) => word.split('=')[0] === `--${option}`));
   // The simulator has a --resume of its own, which goes with --save.

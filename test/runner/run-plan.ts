@@ -11,6 +11,9 @@ export interface RunContext extends JobContext {
   readonly continuation: Continuation;
   readonly version: string;
   readonly print: (text: string) => void;
+  /** Is called before each suite. If it returns false, that suite does not run. */
+  readonly begin?: (suite: string) => boolean;
+  readonly end?: (suite: string) => void;
 }
 
 export function dueJobs({ jobs, tier }: Plan, store: RunStore, { unfinished, failed }: Continuation): Job[] {
@@ -35,12 +38,14 @@ export async function runPlan(plan: Plan, context: RunContext): Promise<void> {
       if (begun.has(job)) continue;
       begun.add(job);
       const { name, program } = job.suite;
+      if (context.begin?.(name) === false) continue;
       const startedMs = performance.now();
       store.begin(name, resultsToKeep(program, store.results(name), isRepeated));
       progress?.started(name);
       const results = await runJob(job, context);
       if (interruption.aborted) return;
       store.complete(name, results, { ms: performance.now() - startedMs, version });
+      context.end?.(name);
       progress?.ended(name);
     }
   }

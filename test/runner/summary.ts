@@ -15,18 +15,13 @@ type SuiteResult = Result & { readonly suite: string };
 const slowestCount = 5;
 const shownFailureLines = 8;
 
-export function summarize({ name, jobs, tier }: Plan, store: RunStore, elapsedMs: number): Summary {
+export function summarize(plan: Plan, store: RunStore, elapsedMs: number): Summary {
+  const { name, jobs, tier } = plan;
   const suites = jobs.map(({ suite }) => suite.name);
-  const results = suites.flatMap((suite) => store.results(suite).map((result) => ({ ...result, suite })));
+  const results = suites.flatMap((suite) => store.results(suite));
   const unfinished = suites.filter((suite) => store.completion(suite) === undefined);
   const hasFailed = results.some((result) => isFailure(result, tier));
-  const lines = [
-    ...slowest('suites', new Map(suites.map((suite) => [suite, store.completion(suite)?.ms ?? 0]))),
-    ...slowest('files and tests', timesOfParts(results)),
-    ...skipLines(results, (skip) => (isFailure(skip, tier) ? `FAILED  (the ${tier} tier permits no skip)` : 'skipped')),
-    ...results.filter(({ outcome }) => outcome === 'failed').flatMap(failureLines),
-    `This run took ${formatTime(elapsedMs)}.`,
-  ];
+  const lines = [...resultLines(plan, store), `This run took ${formatTime(elapsedMs)}.`];
   const again = name === tier ? `npm test -- --tier ${tier}` : 'npm test --';
   if (hasFailed)
     lines.push(`The results are in ${relative('.', store.folder)}. "${again} --failed" repeats the failed tests.`);
@@ -35,6 +30,17 @@ export function summarize({ name, jobs, tier }: Plan, store: RunStore, elapsedMs
   // A count would make an unfinished run look complete.
   else if (results.length > 0) lines.push(countLine(results, tier));
   return { lines, hasPassed: !hasFailed && unfinished.length === 0 };
+}
+
+export function resultLines({ jobs, tier }: Plan, store: RunStore): string[] {
+  const suites = jobs.map(({ suite }) => suite.name);
+  const results = suites.flatMap((suite) => store.results(suite).map((result) => ({ ...result, suite })));
+  return [
+    ...slowest('suites', new Map(suites.map((suite) => [suite, store.completion(suite)?.ms ?? 0]))),
+    ...slowest('files and tests', timesOfParts(results)),
+    ...skipLines(results, (skip) => (isFailure(skip, tier) ? `FAILED  (the ${tier} tier permits no skip)` : 'skipped')),
+    ...results.filter(({ outcome }) => outcome === 'failed').flatMap(failureLines),
+  ];
 }
 
 export function formatTime(ms: number): string {

@@ -2,13 +2,14 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { takeSecret, withKey } from '../../../packaging/repository/key.ts';
 import { template, write } from '../../../packaging/tools.ts';
+import { appendEntry, readRecord } from '../../runner/record.ts';
 import { projectRoot } from '../../support/project-root.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { cache, createOnce } from '../hosts/cache.ts';
-import { git, prepareCheckout, runRelease, runSigning, tag } from './checkout.ts';
+import { commitAndTag, git, prepareCheckout, runRelease, runSigning, tag } from './checkout.ts';
 import { createKey, type KeyPlan, leakedLines } from './keys.ts';
 
 let key: string;
@@ -52,7 +53,15 @@ describe('npm run release', () => {
   beforeAll(() => {
     checkout = temporaryDirectory();
     const files = ['package.json', '.gitignore', 'README.md', 'CHANGELOG.md', 'docs/start/install.md'];
-    prepareCheckout(checkout, [...files, 'packaging', 'scripts', 'src']);
+    prepareCheckout(checkout, [
+      ...files,
+      'packaging',
+      'scripts',
+      'src',
+      'test/runner',
+      'test/support/*.ts',
+      ':(glob)test/*.ts',
+    ]);
   });
 
   function refusal(text: string, ...nodes: string[]): string {
@@ -77,6 +86,29 @@ describe('npm run release', () => {
   it('refuses two folders of one architecture, and changes nothing', () => {
     const folder = dirname(process.execPath);
     expect(refusal('', folder, folder)).toContain('Name one for x64 and one for arm64');
+  });
+
+  it.each<[string, () => void, string]>([
+    ['has no record', () => rmSync(join(checkout, '.ci/gate.ndjson')), 'Run "npm test -- --tier gate"'],
+    ['has changed src since the gate', () => write(join(checkout, 'src/new.ts'), ''), 'no record of this commit'],
+    [
+      'has an open failure in the rotation',
+      () =>
+        appendEntry(checkout, 'rotation', {
+          ...readRecord(checkout, 'gate')[0]!,
+          suite: 'release-script',
+          outcome: 'failed',
+        }),
+      'blocks the release',
+    ],
+  ])('refuses a commit that %s', (_name, change, message) => {
+    change();
+    commitAndTag(checkout);
+    onTestFinished(() => {
+      git(checkout, 'reset', '--hard', 'HEAD~');
+      git(checkout, 'tag', '--force', tag);
+    });
+    expect(refusal('', 'x64', 'arm64')).toContain(message);
   });
 
   it('builds nothing while the key is in its environment', () => {
