@@ -15,7 +15,7 @@ export const reliefAttribute: string = '#host-relief';
 
 /** The moves that faults have caused (node/recovery/ledger.ts). */
 export const ledgerAttribute: string = '#host-ledger';
-/** Keepalives carry it until the peer has the two attributes above, so that a node which joins moves nothing back before. */
+/** Keepalives carry it until the peer has the ledger and the complaints, so that a node which joins moves nothing back before. */
 export const awaitedAttribute: string = 'pairbeat-holds-follow';
 /** A `Fitness` as JSON. */
 export const fitnessAttribute: string = '#host-fitness';

@@ -16,7 +16,7 @@ import { failure, type Problem, type Result, success } from '../../base/result.t
 import { arm, disarm } from '../../base/timers.ts';
 import { compareText, type Microseconds, usPerMs } from '../../base/types.ts';
 import { isInternalCheckAttribute } from '../../checks/report.ts';
-import { awaitedAttribute, ledgerAttribute, reliefAttribute } from '../../health/report.ts';
+import { awaitedAttribute, ledgerAttribute, reliefAttribute, sicknessAttribute } from '../../health/report.ts';
 import type { Field, Message } from '../../transport/codec/message.ts';
 import { textOf } from '../../transport/codec/message.ts';
 import type { NodeState } from '../state.ts';
@@ -119,9 +119,11 @@ const keepaliveValueMax = 256;
  * omitted if there are no attributes, or once the peer has acknowledged a `pbattrs` message (`confirmed`), the newer
  * way to replicate them.
  */
-export function attributeFields({ attributes: { own, hidden, outgoing } }: NodeState): Field[] {
+export function attributeFields({ attributes: { own, hidden, outgoing }, recovery }: NodeState): Field[] {
   if (outgoing.confirmed > 0) return [];
-  const hasHolds = hidden.has(ledgerAttribute) || hidden.has(reliefAttribute);
+  const hasHolds =
+    Boolean(recovery?.cases.size) ||
+    [ledgerAttribute, reliefAttribute, sicknessAttribute].some((name) => hidden.has(name));
   if (own.size === 0 && !hasHolds) return [];
   const entries = [...(hasHolds ? new Map(own).set(awaitedAttribute, '1') : own)]
     .filter(([name, value]) => keepaliveNames.test(name) && /^[ -~]*$/.test(value) && value.length <= keepaliveValueMax)

@@ -46,7 +46,7 @@ export function placementsIn(state: NodeState): Placements | undefined {
         (one.reason === 'better-host' || isInTransit(state, one)),
     )?.cause;
   const openCase = (side: Side, keys: readonly string[]): Case | undefined =>
-    cases.find((one) => one.side === side && one.source === 'service' && one.moving.some((key) => keys.includes(key)));
+    cases.find((one) => one.side === side && one.moving.some((key) => keys.includes(key)));
 
   return (service, side) => {
     const other = otherSide(side);

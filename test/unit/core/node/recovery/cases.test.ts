@@ -191,6 +191,13 @@ it('does not fail back during a complaint that moves nothing, until that ends or
   expect(holder(waiting().command('node1', { verb: 'cleanup' }).run(1000))).toBe('node1');
 });
 
+it('does not fail back from a failing check to a node that has not published its checks yet', () => {
+  const pair = check(settled().crash('node1').run(5000), 'node2', 'failing').boot('node1').run(3000);
+  expect(holder(pair)).toBe('node2');
+  expect(holder(check(pair, 'node1', 'passing').run(1000))).toBe('node1');
+  expect(countOf(nodeOf(pair, 'node1'), 'vip')).toBe(1);
+});
+
 it('gives the reason of a stop for each service by itself', () => {
   const pair = settled();
   const reasons = (): string[] => ['vip', 'web'].map((key) => stopReasonOf(nodeOf(pair, 'node1'), key));
