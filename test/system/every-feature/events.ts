@@ -47,6 +47,17 @@ export const renewFencing: PairEvent = async (pair) => {
   await fencing.add(pair);
 };
 
+/** The lab's status lacks these fields. Others are left out, because they depend on the moment. */
+const steadyFields: string[] = [
+  ...['fencingGaps', 'losses', 'node', 'name', 'isAccepted', 'text', 'warning'],
+  ...['rehearsal', 'lastMs', 'requests', 'unit', 'url', 'alertRecipients'],
+];
+
+export const readStatus: PairEvent = async ({ site }) => {
+  const { stdout } = await site.hosts[0].run(['pairbeat', 'status', '--json']);
+  checkAnswer('status', JSON.stringify(JSON.parse(stdout), steadyFields));
+};
+
 export const maskUnit: PairEvent = async ({ site }) => {
   const passive = passiveHost(site);
   await systemctl(passive, 'mask', 'nginx');

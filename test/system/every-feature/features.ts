@@ -22,11 +22,6 @@ import { onlyWriter, projectFile, projectUnit } from './project.ts';
 
 const webhook: string = `http://${clientAddress}:8080/alerts`;
 const siteFile: string = '/etc/nginx/conf.d/edition.conf';
-/** The lab's status lacks these fields. Others are left out, because they depend on the moment. */
-const steadyFields: string[] = [
-  ...['fencingGaps', 'losses', 'node', 'name', 'isAccepted', 'text', 'warning'],
-  ...['rehearsal', 'lastMs', 'requests', 'unit', 'url', 'alertRecipients'],
-];
 let edition: number = 0;
 
 const answerOf = async (url: string): Promise<string> =>
@@ -118,8 +113,6 @@ export const alert: Feature = {
     await once(server.listen(8080, clientAddress).unref(), 'listening');
     await frozenTask(site.hosts[0], 'add alert', webhook, '--plain-http');
     await task(site.hosts[0], 'add', 'alert', ...mails.mail);
-    const { stdout } = await site.hosts[0].run(['pairbeat', 'status', '--json']);
-    checkAnswer('status', JSON.stringify(JSON.parse(stdout), steadyFields));
   },
   async works({ site, alerts }) {
     const before = alerts.length;

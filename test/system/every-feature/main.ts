@@ -19,6 +19,7 @@ const story: Readonly<Record<string, Feature | PairEvent>> = {
   'add service': features.service,
   'a rehearsal names a unit that crashes on the passive host': events.rehearseCrash,
   'add alert': features.alert,
+  'the status has the fields of the contract': events.readStatus,
   'add web': features.web,
   'add postgresql': features.postgresql,
   'the readiness check names a masked unit': events.maskUnit,

@@ -65,8 +65,10 @@ export class Disk {
 
   /** Makes every write wait, until `unhang` or a power cut. The test itself must not write to the disk meanwhile. */
   async hang(): Promise<void> {
+    if (this.#state !== 'working') return;
     this.#state = 'hung';
-    await must(['fsfreeze', '--freeze', this.#mountPoint]);
+    // A power cut must not come between the state and the freeze.
+    execFileSync('fsfreeze', ['--freeze', this.#mountPoint]);
   }
 
   unhang(): void {

@@ -121,6 +121,10 @@ export class Host extends EventEmitter {
     if (this.isUp) fs.writeFileSync(join(this.#plan.cgroup, 'cgroup.freeze'), '1');
   }
 
+  signalInit(name: NodeJS.Signals): void {
+    if (this.#boot !== undefined) signal(this.#boot.init, name);
+  }
+
   /** Returns the processor time of all of the host's processes since its boot. */
   usedUs(): number {
     return Number(/usage_usec (\d+)/.exec(textOf(join(this.#plan.cgroup, 'cpu.stat')))?.[1]);

@@ -37,7 +37,7 @@ export const reasonsOn = async (host: Host): Promise<string[]> =>
   (await clusterOn(host))?.verdict.reasons.map(({ text }) => text) ?? ['The daemon does not answer.'];
 
 /** The test's witness has certificates for only 30 days. */
-const isExpected = (reason: string): boolean => reason.includes('reaches the witness expires');
+export const isExpected = (reason: string): boolean => reason.includes('reaches the witness expires');
 
 export async function untilHealthy({ hosts }: Site): Promise<void> {
   for (const host of hosts)

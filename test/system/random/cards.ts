@@ -1,0 +1,250 @@
+/** Everything that a round can do to the pair. A new fault or command is one more card in this table. */
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { plugCord, pullCord } from '../hosts/cord.ts';
+import { type Host, signal } from '../hosts/host.ts';
+import type { Link } from '../hosts/network.ts';
+import { serviceAddress } from '../tasks/pair.ts';
+import { configuration, reboot } from '../tasks/services/shop.ts';
+import type { PairPlan, RandomPair } from './pair.ts';
+
+interface Traits {
+  readonly fits?: (plan: PairPlan) => boolean;
+  /** The moves of a service, or losses of a host, that it may cause beyond those that the ledger counts. */
+  readonly forces?: number;
+  /** Beside it, a service may wait for a command (docs/operate/recovery.md). */
+  readonly mayWait?: true;
+}
+
+type Act = (host: Host, pair: RandomPair) => unknown;
+
+export interface Fault extends Traits {
+  readonly begin: Act;
+  /** A fault without a repair ends by itself. */
+  readonly repair?: Act;
+  /** A round has only one such fault, because the test itself would wait for a hung disk. */
+  readonly isOfDisk?: true;
+  /** The hosts that it affects. While it lasts, they need not be able to serve. */
+  readonly strikes?: 'host' | 'both';
+  /** The time in which the pair should notice it. The judge adds that to the bound, and lets the fault last as long. */
+  readonly noticeS?: number;
+}
+
+export interface Invocation {
+  readonly argv: readonly string[];
+  /** What the exit code 0 says about that moment, if nothing else happens in the round. */
+  readonly hasEffect?: () => boolean;
+  /** What the exit code 0 says about each host from then on. It replaces an earlier promise of that name. */
+  readonly promise?: readonly [name: string, holds: (host: Host) => boolean | Promise<boolean>];
+}
+
+export interface Command extends Traits {
+  readonly invoke: (host: Host, pair: RandomPair, round: number) => Invocation | Promise<Invocation>;
+  /** The command with which the administrator ends it. The status must name that. */
+  readonly endsWith?: string;
+}
+
+export type Card = Fault | Command;
+
+const isProtected = ({ protection }: PairPlan): boolean => protection !== 'none';
+const isCrm = ({ mode }: PairPlan): boolean => mode === 'crm';
+const having =
+  (feature: string) =>
+  ({ features }: PairPlan): boolean =>
+    features.includes(feature);
+
+/** Signals the matching processes of a unit, on whichever of the hosts has them. */
+function send(name: NodeJS.Signals, hosts: readonly Host[], unit: string, pattern: RegExp = /./): void {
+  for (const { pid, command } of hosts.flatMap((host) => host.processesOf(`${unit}.service`)))
+    if (pattern.test(command)) signal(pid, name);
+}
+
+const killed = (pattern: RegExp): Fault => ({
+  begin: (host) => send('SIGKILL', [host], 'heartbeat', pattern),
+  forces: 2,
+});
+
+const cable = (link: Link): Fault => ({
+  begin: (host, { site }) => site.network.pull(host, link),
+  repair: (host, { site }) => site.network.plug(host, link),
+});
+
+/** The services look for these files in /mnt/shared. */
+const flag = (nameOn: (host: Host) => string): Fault => ({
+  begin: (host, { site }) => writeFileSync(join(site.shared, nameOn(host)), ''),
+  repair: (host, { site }) => rmSync(join(site.shared, nameOn(host))),
+});
+
+const isRunning = (host: Host): boolean => host.hasPower && host.isUp;
+const lostHost = { strikes: 'host', forces: 2 } as const;
+const slowFlag: Fault = flag(() => 'slow');
+const silentSystemd: Fault = {
+  fits: isProtected,
+  begin: (host) => host.signalInit('SIGSTOP'),
+  repair: (host) => host.signalInit('SIGCONT'),
+  strikes: 'host',
+  noticeS: 30,
+};
+let follower: NodeJS.Timeout | undefined;
+
+const faults: Readonly<Record<string, Fault>> = {
+  'power-cut': { begin: (host) => host.powerOff(), repair: (host) => host.powerOn(), ...lostHost },
+  'pulled-cord': { begin: pullCord, repair: plugCord, ...lostHost },
+  blackout: { begin: (_, { site }) => site.both(reboot), strikes: 'both', forces: 4 },
+  reboot: { begin: (host) => void host.run(['systemctl', 'reboot']), ...lostHost },
+  freeze: {
+    fits: isProtected,
+    begin: (host) => isRunning(host) && host.freeze(),
+    repair: (host) => host.thaw(),
+    ...lostHost,
+  },
+  'service-cable': { ...cable('eth0'), ...lostHost },
+  'second-cable': { ...cable('eth1'), fits: isProtected, forces: 1 },
+  split: {
+    fits: isProtected,
+    begin: (_, { site }) => site.network.block(),
+    repair: (_, { site }) => site.network.unblock(),
+    forces: 2,
+  },
+  'one-way-loss': {
+    fits: isProtected,
+    begin: (host, { site }) => site.network.dropTowards(host),
+    repair: (_, { site }) => site.network.dropTowards(undefined),
+    forces: 2,
+  },
+  'protection-away': {
+    fits: isProtected,
+    begin: (_, { site, witness }) =>
+      witness ? witness.server.freeze() : Object.assign(site.strip, { isReachable: false }),
+    repair: (_, { site, witness }) =>
+      witness ? witness.server.thaw() : Object.assign(site.strip, { isReachable: true }),
+    mayWait: true,
+  },
+  'hung-disk': {
+    fits: isProtected,
+    begin: (host) => isRunning(host) && host.disk.hang(),
+    repair: (host) => host.disk.unhang(),
+    isOfDisk: true,
+    strikes: 'host',
+    noticeS: 30,
+  },
+  'hung-disk-follows': {
+    fits: isProtected,
+    begin(_, { site }) {
+      const serves = (host: Host): boolean => isRunning(host) && host.hasAddress(serviceAddress);
+      follower = setInterval(() => site.hosts.find(serves)?.disk.hang(), 3000);
+    },
+    repair(_, { site }) {
+      clearInterval(follower);
+      for (const host of site.hosts) host.disk.unhang();
+    },
+    isOfDisk: true,
+    strikes: 'both',
+    noticeS: 130,
+  },
+  'failed-disk': {
+    fits: isProtected,
+    begin: (host) => isRunning(host) && host.disk.fail(),
+    repair: reboot,
+    isOfDisk: true,
+    noticeS: 20,
+    ...lostHost,
+  },
+  'full-disk': {
+    begin: (host) => host.fillDisk(),
+    repair: (host) => host.freeDisk(),
+    isOfDisk: true,
+    strikes: 'host',
+    noticeS: 15,
+  },
+  'silent-systemd': silentSystemd,
+  'dead-unit-beside-silent-systemd': {
+    ...silentSystemd,
+    begin(host, pair) {
+      silentSystemd.begin(host, pair);
+      send('SIGKILL', [host], 'nginx');
+    },
+  },
+  'killed-daemon': killed(/heartbeat(\.js)?( |$)/),
+  'killed-agent-host': killed(/agent-host/),
+  'killed-planner': { ...killed(/planner/), fits: isCrm },
+  'killed-nginx': { begin: (_, { site }) => send('SIGKILL', site.hosts, 'nginx'), forces: 1, noticeS: 10 },
+  'hung-nginx': { begin: (_, { site }) => send('SIGSTOP', site.hosts, 'nginx'), noticeS: 25 },
+  'killed-database': {
+    fits: having('postgresql'),
+    begin: (host) => void host.run(['pkill', '-KILL', '-x', 'postgres']),
+    strikes: 'host',
+    forces: 1,
+  },
+  'failing-page': { ...flag(({ name }) => `broken-${name}`), strikes: 'host', noticeS: 30 },
+  'failing-page-follows': { ...flag(() => 'broken'), strikes: 'both', noticeS: 110 },
+  'slow-unit': {
+    ...slowFlag,
+    fits: having('batch'),
+    begin(host, pair) {
+      slowFlag.begin(host, pair);
+      send('SIGKILL', pair.site.hosts, 'batch');
+    },
+    noticeS: 15,
+  },
+};
+
+const pairbeat = (...words: string[]): Invocation => ({ argv: ['pairbeat', ...words] });
+const isConfigured = async (host: Host, text: string): Promise<boolean> => (await configuration(host)).includes(text);
+
+/** Adds the thing if the pair lacks it, and otherwise removes it. */
+const toggled = (kind: string, name: string, text: string): Command => ({
+  fits: isCrm,
+  async invoke(host, { promises }) {
+    promises.delete(name);
+    const isThere = (await host.run(['cibadmin', '--query'], { timeoutMs: 10_000 })).stdout.includes(name);
+    return {
+      ...(isThere ? pairbeat('remove', name, '--yes') : pairbeat('add', kind, name, '--with', 'service', '--yes')),
+      promise: [name, async (each) => (await isConfigured(each, text)) !== isThere],
+    };
+  },
+});
+
+const commands: Readonly<Record<string, Command>> = {
+  move: {
+    invoke: (host) => ({ ...pairbeat('move', host.name), hasEffect: () => host.hasAddress(serviceAddress) }),
+    forces: 1,
+  },
+  standby: {
+    invoke: (host) => ({ ...pairbeat('standby'), hasEffect: () => !host.hasAddress(serviceAddress) }),
+    endsWith: 'pairbeat online',
+    mayWait: true,
+    forces: 2,
+  },
+  maintenance: { invoke: () => pairbeat('maintenance', 'on'), endsWith: 'pairbeat maintenance off', mayWait: true },
+  cleanup: { invoke: () => pairbeat('cleanup'), forces: 2 },
+  restart: { invoke: () => ({ argv: ['systemctl', 'restart', 'heartbeat'] }), forces: 2 },
+  'restart-in-place': { invoke: () => ({ argv: ['heartbeat', '-R'] }), forces: 1 },
+  drill: { invoke: () => pairbeat('drill', '--yes'), forces: 4 },
+  rehearse: { invoke: () => pairbeat('rehearse') },
+  backup: { invoke: () => pairbeat('backup', '/var/backups/pairbeat.backup') },
+  patch: { fits: isCrm, invoke: () => pairbeat('patch', '--yes', '--watch', '1', '--', 'true'), forces: 4 },
+  commit: {
+    fits: isCrm,
+    invoke: (_host, _pair, round) => ({
+      argv: ['crm', 'node', 'attribute', 'node1', 'set', `round-${round}`, 'done'],
+      promise: [`the commit of round ${round}`, (host) => isConfigured(host, `round-${round}=done`)],
+    }),
+  },
+  edit: {
+    fits: having('files'),
+    invoke(_host, _pair, round) {
+      const file = `/etc/nginx/conf.d/round-${round}.conf`;
+      return {
+        argv: ['sh', '-c', 'echo "# edited" >"$0" && sync "$0" /etc/nginx/conf.d', file],
+        promise: [file, (host) => host.read(file) === '# edited\n'],
+      };
+    },
+  },
+  address: toggled('address', '192.168.122.121', 'ip=192.168.122.121'),
+  worker: toggled('service', 'worker', 'systemd:worker'),
+};
+
+export const cards: Readonly<Record<string, Card>> = { ...faults, ...commands };
+
+export const isFault = (card: Card): card is Fault => 'begin' in card;

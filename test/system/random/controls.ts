@@ -1,0 +1,47 @@
+/** Shows that the judge can fail. Each control breaks rules on purpose, behind the back of a working pair. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { serviceAddress } from '../tasks/pair.ts';
+import { pairbeat } from '../units/pair.ts';
+import type { Card } from './cards.ts';
+import type { Rule } from './judge.ts';
+
+export type Control = Card & { readonly breaks: readonly Rule[]; readonly hasTrial?: true };
+
+export const controls: Readonly<Record<string, Control>> = {
+  'second-address': {
+    breaks: ['twice'],
+    async begin(host, { site }) {
+      const address = [`${serviceAddress}/32`, 'dev', 'lo'];
+      await site.peerOf(host).must(['ip', 'address', 'add', ...address]);
+      await sleep(2000);
+      await site.peerOf(host).run(['ip', 'address', 'del', ...address]);
+    },
+  },
+  'endless-moves': {
+    breaks: ['moves'],
+    async begin(host) {
+      for (let count = 0; count < 4; count += 1) await pairbeat(host, 'move', serviceAddress).then(() => sleep(1000));
+    },
+  },
+  'false-exit-code': { breaks: ['command'], invoke: () => ({ argv: ['true'], hasEffect: () => false }) },
+  'lost-commit': { breaks: ['data'], invoke: () => ({ argv: ['true'], promise: ['a commit', () => false] }) },
+  'blocked-clients': {
+    breaks: ['outage', 'status'],
+    begin: (host) =>
+      host.must([
+        'nft',
+        'table ip control { chain input { type filter hook input priority 0; iif != lo tcp dport 80 drop; }; }',
+      ]),
+    repair: (host) => host.must(['nft', 'delete table ip control']),
+  },
+  'false-protection': {
+    breaks: ['status'],
+    hasTrial: true,
+    begin: (_, { site }) => Object.assign(site.strip, { isReachable: false }),
+    repair: (_, { site }) => Object.assign(site.strip, { isReachable: true }),
+  },
+  'forgotten-preference': {
+    breaks: ['leftover'],
+    invoke: (host) => ({ argv: ['crm', 'configure', 'location', 'forgotten', 'service', '1:', host.name] }),
+  },
+};

@@ -1,0 +1,220 @@
+/** The judge of every round. It knows the cards' traits, but nothing of how the pair reacts to them. */
+import { within } from '../hosts/commands.ts';
+import { pullCord } from '../hosts/cord.ts';
+import type { Host } from '../hosts/host.ts';
+import { hasRecord } from '../tasks/interrupt.ts';
+import { serviceAddress } from '../tasks/pair.ts';
+import type { Actions } from './actions.ts';
+import { isFault } from './cards.ts';
+import type { Observer } from './observer.ts';
+import { featureCards, type RandomPair, servicesOf } from './pair.ts';
+
+/** `test` stands for an error of the run itself. */
+export type Rule = 'twice' | 'data' | 'outage' | 'status' | 'moves' | 'command' | 'leftover' | 'test';
+
+export interface Violation {
+  readonly rule: Rule;
+  readonly text: string;
+}
+
+/** A takeover, with a fencing or the end of a lease and then a boot, at a deadtime of 5 s on a busy machine. */
+const boundMs: number = 70_000;
+/** The deadtime has passed, and the pair has begun to act. */
+const reactionMs: number = 8000;
+/** A monitor has run, or a request has failed often enough. */
+const statusLagMs: number = 30_000;
+/** A replica has been rebuilt, a hold has ended, and the readiness checks have run again. */
+const recoveryMs: number = 240_000;
+/** The ledger permits this many moves without a pause, which is longer than a round. */
+const freeMoves: number = 2;
+
+/** The commands of docs/operate/recovery.md, and those that end an alarm or an interrupted procedure. */
+const remedies: RegExp =
+  /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split)|crm resource (?:cleanup|clear))((?: [\w.:-]+)*)"/g;
+
+export class Judge {
+  readonly violations: Violation[] = [];
+  readonly #pair: RandomPair;
+  readonly #observer: Observer;
+  readonly #actions: Actions;
+
+  constructor(pair: RandomPair, observer: Observer, actions: Actions) {
+    this.#pair = pair;
+    this.#observer = observer;
+    this.#actions = actions;
+  }
+
+  /** While the faults last, each service must answer within the bound, or after a command that the status names. */
+  async awaitServices(): Promise<void> {
+    const { disabled, struck, noticedMs } = this.#actions;
+    await within(noticedMs + reactionMs - performance.now(), () => false, 200);
+    if (disabled.size === 2) return;
+    // The only current copy may be on the host that still has its fault.
+    const mayLackData = struck.size === 2 && disabled.size > 0;
+    const services = [...servicesOf(this.#pair.plan)].filter(([, { hasData }]) => !(hasData && mayLackData));
+    await this.#demand(
+      services.map(([name]) => name),
+      noticedMs,
+    );
+  }
+
+  /** Cuts the power of the host that serves, if both daemons keep claiming that the pair would survive that. */
+  async tryProtection(): Promise<void> {
+    const { hosts } = this.#pair.site;
+    const doubts = (): boolean => hosts.some((host) => this.#observer.claims.get(host)?.isProtected !== true);
+    // A device that has gone away is noticed only by its next probe.
+    if (this.#actions.cards.some(({ mayWait }) => mayWait) || (await within(statusLagMs, doubts, 200))) return;
+    const victim = hosts.find((host) => host.hasAddress(serviceAddress)) ?? hosts[0];
+    this.#observer.note(`both hosts say PROTECTED, so ${victim.name} loses its power`);
+    this.#actions.forces += 2;
+    await pullCord(victim);
+    await within(reactionMs, () => false, 200);
+    if (!(await within(boundMs, () => this.#observer.failingSinceMs.size === 0, 200)))
+      this.#violate('status', `The status said PROTECTED, but ${this.#failing()} did not survive a power cut.`);
+  }
+
+  /** After the repair, the services and then the protection must return. Returns whether the pair can go on. */
+  async awaitRecovery(isAlone: boolean): Promise<boolean> {
+    const { hosts } = this.#pair.site;
+    for (const host of hosts) Object.assign(host, { hasCord: true });
+    await this.#demand([...servicesOf(this.#pair.plan).keys()], performance.now());
+    await this.#judgeCommands(isAlone);
+    const endMs = performance.now() + recoveryMs;
+    // The daemons need a moment to notice the last command or repair.
+    let healthySinceMs = performance.now();
+    const isSettled = (): boolean => {
+      this.#switchOn();
+      if (this.#observer.failingSinceMs.size > 0 || !hosts.every((host) => this.#observer.claims.get(host)?.isHealthy))
+        healthySinceMs = performance.now();
+      return performance.now() > healthySinceMs + 3000;
+    };
+    while (!(await within(10_000, isSettled, 200))) {
+      if (performance.now() > endMs) {
+        const reasons = hosts.map((host) => `${host.name}: ${this.#observer.claims.get(host)?.reasons.join(' ')}`);
+        this.#violate('leftover', `The pair does not become healthy. ${reasons.join(' ')}`);
+        return false;
+      }
+      await this.#followStatus((command) => this.#isRoutine(command));
+    }
+    return true;
+  }
+
+  /** Checks what the pair has kept. `constraints` are those from before the round. */
+  async examine(constraints: readonly string[]): Promise<void> {
+    const { site, plan, promises } = this.#pair;
+    for (const [name, holds] of promises)
+      for (const host of site.hosts)
+        if (!(await within(boundMs, () => holds(host), 2000))) {
+          this.#violate('data', `${host.name} does not have ${name} as it was acknowledged.`);
+          promises.delete(name);
+          break;
+        }
+    const check = (name: string): unknown =>
+      featureCards[name]!.works?.(this.#pair).catch((error: Error) =>
+        this.#violate('data', `${name}: ${error.message}`),
+      );
+    await Promise.all(plan.features.map(check));
+    for (const host of site.hosts.filter(hasRecord))
+      this.#violate('leftover', `${host.name} has a procedure's record.`);
+    for (const line of await constraintsOf(this.#pair))
+      if (!constraints.includes(line)) this.#violate('leftover', `The configuration has gained "${line}".`);
+  }
+
+  /** Applies the rules that hold at every moment of the round. */
+  judgeObservations(): void {
+    const { doubled, changes, falselyHealthyMs } = this.#observer;
+    for (const part of doubled) this.#violate('twice', `${part} was on both hosts.`);
+    if (falselyHealthyMs > statusLagMs)
+      this.#violate(
+        'status',
+        `A status was healthy for ${Math.round(falselyHealthyMs / 1000)} s while clients failed.`,
+      );
+    const limit = freeMoves + this.#actions.forces;
+    for (const [name, count] of changes)
+      if (count > limit)
+        this.#violate('moves', `${name} moved or went down ${count} times, and the limit is ${limit}.`);
+  }
+
+  #violate(rule: Rule, text: string): void {
+    this.violations.push({ rule, text });
+    this.#observer.note(`VIOLATION: ${text}`);
+  }
+
+  #failing(): string {
+    return [...this.#observer.failingSinceMs.keys()].join(' and ');
+  }
+
+  /** The simulated watchdog leaves its host off, and a real one resets it. */
+  #switchOn(): void {
+    const { disabled } = this.#actions;
+    for (const host of this.#pair.site.hosts) if (!host.hasPower && !disabled.has(host)) void host.powerOn();
+  }
+
+  async #demand(services: readonly string[], sinceMs: number): Promise<void> {
+    const { cards, struck } = this.#actions;
+    const areServed = (): boolean => {
+      if (this.#pair.witness !== undefined || this.#actions.disabled.size === 0) this.#switchOn();
+      return !services.some((name) => this.#observer.failingSinceMs.has(name));
+    };
+    const mayWait = struck.size === 2 || cards.some((card) => card.mayWait);
+    // Where the pair may wait, the judge does not sit out the bound before it reads the status.
+    if (await within(sinceMs + (mayWait ? statusLagMs : boundMs) - performance.now(), areServed, 200)) return;
+    if (!mayWait) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
+    for (const endMs = performance.now() + boundMs; performance.now() < endMs;) {
+      await this.#followStatus(() => true);
+      if (await within(10_000, areServed, 200)) return;
+    }
+    if (mayWait) this.#violate('outage', `${this.#failing()} did not return after the commands that the status names.`);
+  }
+
+  /** An administrator clears failures and ends what he or she has begun. A standby of a procedure must end by itself. */
+  #isRoutine(command: string): boolean {
+    const isOwn = this.#actions.cards.some((card) => !isFault(card) && card.endsWith === command);
+    return isOwn || /cleanup|resume/.test(command);
+  }
+
+  /** Runs the first permitted command that the status of each working host names. */
+  async #followStatus(isPermitted: (command: string) => boolean): Promise<void> {
+    const { site } = this.#pair;
+    const { disabled } = this.#actions;
+    for (const host of site.hosts) {
+      if (disabled.has(host)) continue;
+      const status = (await host.run(['pairbeat', 'status'], { timeoutMs: 20_000 })).stdout.replace(/\s+/g, ' ');
+      const named = [...status.matchAll(remedies)].find(([, command]) => isPermitted(command!));
+      if (named === undefined) continue;
+      const argv = `${named[1]}${named[2]}`.split(' ');
+      if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(site.peerOf(host));
+      const needsConsent = ['confirm-off', 'resume'].includes(argv[1]!) && !argv.includes('--yes');
+      const { code, stderr } = await host.run(needsConsent ? [...argv, '--yes'] : argv, { timeoutMs: boundMs });
+      const said = stderr.replace(/\s+/g, ' ').slice(0, 300);
+      this.#observer.note(`as the status says: ${host.name}# ${argv.join(' ')} exits with ${code} ${said}`);
+      this.#actions.forces += 2;
+    }
+  }
+
+  async #makeSureItIsOff(host: Host): Promise<void> {
+    await pullCord(host);
+    Object.assign(host, { hasCord: true });
+    this.#actions.disabled.add(host);
+  }
+
+  async #judgeCommands(isAlone: boolean): Promise<void> {
+    this.#actions.disabled.clear();
+    const timer = setInterval(() => this.#switchOn(), 1000);
+    for (const { invocation, outcome, hadEffect } of await Promise.all(this.#actions.commands)) {
+      const [line, { code, stdout, stderr }] = [invocation.argv.join(' '), outcome];
+      if (code === 124) this.#violate('command', `"${line}" does not end.`);
+      else if (/\n\s+at .*:\d+:\d+/.test(stderr)) this.#violate('command', `"${line}" has crashed: ${stderr}`);
+      else if (isAlone && code !== 0) this.#violate('command', `"${line}" fails on a healthy pair: ${stdout}${stderr}`);
+      else if (isAlone && !hadEffect) this.#violate('command', `"${line}" exits with 0, but has no effect.`);
+      if (code === 0 && invocation.promise !== undefined) this.#pair.promises.set(...invocation.promise);
+    }
+    clearInterval(timer);
+  }
+}
+
+/** A ban or a preference that a command has left behind would be one of these. */
+export async function constraintsOf({ site, plan }: RandomPair): Promise<string[]> {
+  if (plan.mode !== 'crm') return [];
+  return (await site.hosts[0].must(['cibadmin', '--query'])).match(/<rsc_location [^>]*>/g) ?? [];
+}

@@ -1,0 +1,100 @@
+/** `npm test -- random`: a seed draws a pair on whole hosts, and rounds of overlapping faults and commands. */
+import { spawnSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArguments } from '../../support/arguments.ts';
+import { projectRoot } from '../../support/project-root.ts';
+import { exitCode, report } from '../../support/results.ts';
+import { packages } from '../every-feature/pair.ts';
+import { enterHosts } from '../hosts/enter.ts';
+import { currentPackage, packageVariable } from '../hosts/packages.ts';
+import { reportRun } from '../hosts/steps.ts';
+import { keepEvidence } from '../power-cuts/pair.ts';
+import { cards } from './cards.ts';
+import { controls } from './controls.ts';
+import { type PairPlan, type RandomPair, setUp } from './pair.ts';
+import { describePair, describeRound, drawPair, drawRound, type Round } from './plan.ts';
+import { type Played, playRound } from './round.ts';
+
+const { values } = parseArguments({
+  options: {
+    seed: { type: 'string', default: '1' },
+    seeds: { type: 'string', default: '1' },
+    first: { type: 'string', default: '1' },
+    rounds: { type: 'string', default: '10' },
+    list: { type: 'boolean', default: false },
+    verbose: { type: 'boolean', default: false },
+    controls: { type: 'boolean', default: false },
+  },
+});
+const seed: number = Number(values.seed);
+
+if (Number(values.seeds) > 1) {
+  // Each pair needs a lab of its own. Of two equal options, the later one counts.
+  const env = values.list ? process.env : { ...process.env, [packageVariable]: currentPackage() };
+  const codes = Array.from({ length: Number(values.seeds) }, (_, index) => {
+    const argv = [...process.argv.slice(1), '--seeds', '1', '--seed', String(seed + index)];
+    return spawnSync(process.execPath, argv, { stdio: 'inherit', env }).status ?? 1;
+  });
+  process.exit(Math.max(...codes));
+}
+
+const plan: PairPlan = values.controls ? { mode: 'crm', protection: 'strip', features: [] } : drawPair(seed);
+const rounds: readonly Round[] = values.controls
+  ? Object.entries(controls).map(([card, { hasTrial = false }], index) => ({
+      ...{ number: index + 1, hasTrial },
+      actions: [{ card, on: 'active', atMs: 0 }],
+    }))
+  : Array.from({ length: Number(values.rounds) }, (_, index) => drawRound(seed, plan, Number(values.first) + index));
+const title: string = values.controls ? 'controls' : `seed ${seed}`;
+const nameOf = (round: Round): string => `${title}, round ${round.number}: ${describeRound(round)}`;
+
+if (values.list) {
+  console.log([`${title}: ${describePair(plan)}`, ...rounds.map(nameOf)].join('\n'));
+  process.exit(0);
+}
+
+async function explain({ site }: RandomPair, { number }: Round, { notes }: Played, seconds: number): Promise<void> {
+  console.log(`--- ${title}: ${describePair(plan)}\n${notes.join('\n')}`);
+  for (const host of site.hosts) {
+    const { stdout, stderr } = await host.run(['pairbeat', 'timeline', '--since', `${seconds}s`], {
+      timeoutMs: 20_000,
+    });
+    console.log(`--- ${host.name}: pairbeat timeline\n${stdout}${stderr}`);
+  }
+  const folder = join(projectRoot, 'tmp/random', `${seed}-${number}`);
+  rmSync(folder, { recursive: true, force: true });
+  site.keepLogs(folder, ['/var/log/postgresql']);
+  console.log(`The logs and the state of both hosts are in ${folder}.`);
+  if (!values.controls) console.log(`To repeat it: npm test -- random --seed ${seed} --first ${number} --rounds 1`);
+}
+
+/** Returns whether another round can follow. */
+async function reportRound(pair: RandomPair, round: Round): Promise<boolean> {
+  const beganMs = performance.now();
+  const played = await playRound(pair, round, { ...cards, ...controls });
+  const { violations, notes, longestOutageMs, hasRecovered } = played;
+  const broken = [...new Set(violations.map(({ rule }) => rule))].sort().join();
+  const isRight = broken === (controls[round.actions[0]!.card]?.breaks.join() ?? '');
+  const texts = violations.map(({ rule, text }) => `${rule}: ${text}`);
+  const detail = [`longest outage ${(longestOutageMs / 1000).toFixed(1)} s`, ...texts].join('\n');
+  const ms = performance.now() - beganMs;
+  report({ name: nameOf(round), outcome: isRight ? 'passed' : 'failed', detail, ms });
+  if (!isRight) await explain(pair, round, played, Math.ceil(ms / 1000));
+  else if (values.verbose) console.log(notes.join('\n'));
+  return hasRecovered;
+}
+
+await enterHosts(import.meta.url, { packages }, async (site) => {
+  let pair: RandomPair | undefined;
+  await reportRun(`${title}: ${describePair(plan)}`, async () => {
+    pair = await setUp(site, plan);
+    return undefined;
+  });
+  if (pair === undefined) await keepEvidence(site, 'random');
+  for (const round of rounds) {
+    if (pair === undefined) report({ name: nameOf(round), outcome: 'skipped', detail: 'the pair is not healthy' });
+    else if (!(await reportRound(pair, round))) pair = undefined;
+  }
+  return exitCode();
+});

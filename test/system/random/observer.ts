@@ -1,0 +1,113 @@
+/** Watches the pair from outside during one round: what the clients get, what each host runs, and what each status claims. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ask } from '../../../src/client/connection.ts';
+import type { Host } from '../hosts/host.ts';
+import { isExpected } from '../sick-hosts/pair.ts';
+import { type RandomPair, type Service, servicesOf } from './pair.ts';
+
+export interface Claim {
+  readonly isHealthy: boolean;
+  readonly isProtected: boolean;
+  readonly reasons: readonly string[];
+}
+
+const everyMs: number = 200;
+
+export class Observer {
+  /** The story of the round, for the report. */
+  readonly notes: string[] = [];
+  /** The parts that were on both hosts at once. */
+  readonly doubled = new Set<string>();
+  /** How often each part has changed its host, and how often each host has gone down. */
+  readonly changes = new Map<string, number>();
+  /** Since when each service has failed its clients. One that answers has no entry. */
+  readonly failingSinceMs = new Map<string, number>();
+  longestOutageMs: number = 0;
+  /** The longest time for which one status has been healthy while a service failed. */
+  falselyHealthyMs: number = 0;
+  /** The last answer of each daemon. One that does not answer has no entry. */
+  readonly claims = new Map<Host, Claim>();
+  readonly beganMs: number = performance.now();
+  readonly #pair: RandomPair;
+  readonly #ended = new AbortController();
+  readonly #holders = new Map<string, Host>();
+  readonly #healthySinceMs = new Map<Host, number>();
+
+  constructor(pair: RandomPair) {
+    this.#pair = pair;
+    for (const [name, service] of servicesOf(pair.plan)) {
+      void this.#repeat(everyMs, () => this.#findParts(service));
+      void this.#repeat(everyMs, () => this.#request(name, service));
+    }
+    for (const host of pair.site.hosts) {
+      void this.#repeat(1000, () => this.#readStatus(host));
+      const down = (): void => this.#count(host.name, `${host.name} is down`);
+      this.#ended.signal.addEventListener('abort', () => host.off('down', down));
+      host.on('down', down);
+    }
+  }
+
+  note(text: string): void {
+    this.notes.push(`${((performance.now() - this.beganMs) / 1000).toFixed(1).padStart(6)} s  ${text}`);
+  }
+
+  end(): void {
+    this.#ended.abort();
+  }
+
+  async #repeat(pauseMs: number, work: () => unknown): Promise<void> {
+    for (; !this.#ended.signal.aborted; await sleep(pauseMs)) await work();
+  }
+
+  #count(name: string, text: string): void {
+    this.changes.set(name, (this.changes.get(name) ?? 0) + 1);
+    this.note(text);
+  }
+
+  /** It reads the first host again, because a part may move between two readings. */
+  #findParts({ partsOn }: Service): void {
+    const { hosts } = this.#pair.site;
+    const read = (host: Host): string[] => (host.hasPower ? partsOn(host).filter((part) => part !== false) : []);
+    const found = hosts.map(read);
+    for (const [index, host] of hosts.entries())
+      for (const part of found[index]!) {
+        if (found[1 - index]!.includes(part)) {
+          if (this.doubled.has(part) || !read(hosts[0]).includes(part)) continue;
+          this.doubled.add(part);
+          this.note(`${part} is on both hosts`);
+          continue;
+        }
+        if ((this.#holders.get(part) ?? host) !== host) this.#count(part, `${part} is on ${host.name}`);
+        this.#holders.set(part, host);
+      }
+  }
+
+  async #request(name: string, { answers }: Service): Promise<void> {
+    const [askedMs, sinceMs] = [performance.now(), this.failingSinceMs.get(name)];
+    const isServed = (await answers?.(this.#pair)) !== false;
+    if (isServed) this.failingSinceMs.delete(name);
+    else this.failingSinceMs.set(name, sinceMs ?? askedMs);
+    if (isServed !== (sinceMs === undefined)) this.note(`${name} ${isServed ? 'answers' : 'fails'}`);
+    this.longestOutageMs = Math.max(this.longestOutageMs, askedMs - (sinceMs ?? askedMs));
+  }
+
+  async #readStatus(host: Host): Promise<void> {
+    const askedMs = performance.now();
+    const answer = await ask(host.path('/run/heartbeat'), 'status', {});
+    const verdict = answer.ok ? answer.value.cluster?.verdict : undefined;
+    const reasons = verdict?.reasons.map(({ text }) => text).filter((text) => !isExpected(text));
+    const former = this.claims.get(host)?.reasons[0] ?? (this.claims.has(host) ? 'healthy' : 'no answer');
+    const present = reasons === undefined ? 'no answer' : (reasons[0] ?? 'healthy');
+    // The texts have times and counts, which change with each answer.
+    if (present.replace(/\d/g, '') !== former.replace(/\d/g, '')) this.note(`status of ${host.name}: ${present}`);
+    if (reasons?.length !== 0) this.#healthySinceMs.delete(host);
+    if (!answer.ok || reasons === undefined) return void this.claims.delete(host);
+    const isProtected = answer.value.protection.state === 'PROTECTED' && verdict!.canFailOver;
+    this.claims.set(host, { isHealthy: reasons.length === 0, isProtected, reasons });
+    if (reasons.length > 0) return;
+    const healthySinceMs = this.#healthySinceMs.get(host) ?? askedMs;
+    this.#healthySinceMs.set(host, healthySinceMs);
+    const sinceMs = Math.max(healthySinceMs, Math.min(askedMs, ...this.failingSinceMs.values()));
+    this.falselyHealthyMs = Math.max(this.falselyHealthyMs, askedMs - sinceMs);
+  }
+}

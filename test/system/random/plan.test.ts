@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { cards } from './cards.ts';
+import { featureCards } from './pair.ts';
+import { drawPair, drawRound } from './plan.ts';
+
+const drawn = Array.from({ length: 60 }, (_, seed) => {
+  const pair = drawPair(seed);
+  return { pair, rounds: Array.from({ length: 20 }, (_, number) => drawRound(seed, pair, number)) };
+});
+
+it('draws every feature and every card, and each protection in both modes', () => {
+  expect(new Set(drawn.flatMap(({ pair }) => pair.features))).toEqual(new Set(Object.keys(featureCards)));
+  expect(new Set(drawn.map(({ pair }) => `${pair.mode} ${pair.protection}`)).size).toBe(8);
+  const played = drawn.flatMap(({ rounds }) => rounds.flatMap(({ actions }) => actions.map(({ card }) => card)));
+  expect(new Set(played)).toEqual(new Set(Object.keys(cards)));
+});
+
+it('draws a round alone as it does after the earlier ones', () => {
+  expect(drawRound(7, drawPair(7), 12)).toEqual(drawn[7]!.rounds[12]);
+});
+
+it('never splits a pair without protection, and never gives a round two faults of disks', () => {
+  for (const { pair, rounds } of drawn)
+    for (const names of rounds.map(({ actions }) => actions.map(({ card }) => card))) {
+      expect(names.filter((name) => name.includes('disk')).length).toBeLessThan(2);
+      if (pair.protection === 'none') expect(names.join()).not.toMatch(/split|one-way|second-cable|freeze/);
+    }
+});
