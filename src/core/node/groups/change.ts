@@ -31,6 +31,8 @@ export function finishChange(state: NodeState, group: GroupState): boolean {
   setResources(group, running);
   // `lastFailure` stays while something is left out, because it tells the administrator why.
   if (group.leftOut.length === 0) group.lastFailure = undefined;
+  // A restart in place runs as a change, and logs its own end.
+  if (group.monitor.restartedFrom !== undefined) return true;
   const fields = { group: group.configuration.key, resources: group.configuration.resources.length };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-changed', fields } });
   return true;
