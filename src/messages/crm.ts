@@ -71,7 +71,7 @@ export const crmMessages: MessageTable = {
     values: {
       said: {
         'not-running': 'is no longer running',
-        failed: 'has failed, as its monitor reports',
+        failed: 'has failed',
         timeout: 'counts as failed, because its monitor has timed out',
         stray: 'has failed its monitor of the Stopped role',
       },

@@ -9,8 +9,15 @@ const statusResults = { 'not-running': 'reports that it is not running', failed:
 
 export const monitoringMessages = {
   'resource-failed': {
-    what: '{resource} in {group}: its status {said}[, {reason}] (failure {failures} of {failuresMax}).',
-    values: { said: statusResults },
+    what: '{resource} in {group} {said}[: {reason}] (failure {failures} of {failuresMax}).',
+    values: {
+      said: {
+        'not-running': 'is no longer running',
+        failed: 'has failed',
+        timeout: 'counts as failed, because its status keeps timing out',
+        unknown: 'counts as failed, because its status stays unclear',
+      },
+    },
     meaning:
       'Unless the failure limit is reached, it is restarted on this node, together with the resources after it in the group.',
   },
