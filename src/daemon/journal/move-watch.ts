@@ -2,9 +2,9 @@
  * Follows where each group runs, and what was wrong there when it left, for the milestone `moved`. It only reads the state
  * after each step, so a replay and the decisions do not depend on it.
  */
-import type { Microseconds } from '../../core/base/types.ts';
+import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { findingsAttribute } from '../../core/findings/report.ts';
+import { findingsAttribute, requestOutage } from '../../core/findings/report.ts';
 import { sicknessOf } from '../../core/health/report.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
@@ -20,7 +20,7 @@ interface Place {
   readonly side: Side;
   leftUs?: Microseconds | undefined;
   releasedUs?: Microseconds | undefined;
-  /** Since when an agent or a request has reported an outage. */
+  /** Since when an agent has reported an outage, or a request has failed. */
   outageUs?: Microseconds | undefined;
   trouble?: Trouble | undefined;
   /** The state of the group on the other node in the last step. */
@@ -85,7 +85,9 @@ export class MoveWatch {
     const concerns = (one: Case): boolean =>
       one.side === side && (one.source === 'host' || one.moving.includes(first!));
     const cases = first === undefined ? [] : [...recovery!.cases.values()].filter(concerns);
-    if (hasOutage(state, side, group)) place.outageUs ??= nowUs;
+    const outage = outageOf(state, side, group);
+    const isOfRequest = outage?.startsWith(`outage: ${requestOutage.prefix} `);
+    if (outage !== undefined) place.outageUs ??= nowUs - (isOfRequest ? requestOutage.afterMs * usPerMs : 0);
     else if (ownership === 'running' && cases.length === 0) place.outageUs = undefined;
     const hasFailed = ownership === 'startFailed' || hasPresentFailure(state, side, group.key);
     // A restart by the arbiter counts as a failure, which may move the group too.
@@ -106,12 +108,12 @@ export class MoveWatch {
   }
 }
 
-function hasOutage(state: NodeState, side: Side, { configuration }: GroupState): boolean {
+function outageOf(state: NodeState, side: Side, { configuration }: GroupState): string | undefined {
   const hidden = hiddenOn(state, side);
   // The most serious finding comes first.
-  return configuration.resources.some((one) =>
-    hidden.get(findingsAttribute(instanceOf(reportingNameOf(one))))?.startsWith('outage'),
-  );
+  return configuration.resources
+    .map((one) => hidden.get(findingsAttribute(instanceOf(reportingNameOf(one)))))
+    .find((findings) => findings?.startsWith('outage'));
 }
 
 function hasPresentFailure({ crm, peer }: NodeState, side: Side, key: string): boolean {

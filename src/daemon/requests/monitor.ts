@@ -1,5 +1,5 @@
 /** Connects the watches of the requests to the node. An outage becomes a finding, and a lasting one a complaint. */
-import { findingsAttribute, formatFindings, startingAttribute } from '../../core/findings/report.ts';
+import { findingsAttribute, formatFindings, requestOutage, startingAttribute } from '../../core/findings/report.ts';
 import { complaintAttribute } from '../../core/health/report.ts';
 import { type AddressedRequest, addressed, isLoopback, type UnitRequest } from '../../core/network/client-request.ts';
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
@@ -27,7 +27,7 @@ interface Watched {
   readonly request: UnitRequest;
   readonly watch: RequestWatch;
   service: Service;
-  /** What the log last reported. */
+  /** The outage that the log last reported. It is empty if that has ended without an answer, as by a move. */
   outage?: string | undefined;
   hungStopId?: number | undefined;
 }
@@ -92,11 +92,13 @@ export class RequestMonitor {
 
   #finding(watched: Watched, { url }: AddressedRequest): string | undefined {
     const cause = watched.watch.isStarting ? undefined : watched.watch.failingFor();
-    const outage = cause && `The request ${url} fails: ${cause}`;
+    const outage = cause && `${requestOutage.prefix} ${url} fails: ${cause}`;
     const fields = { unit: watched.request.unit, url, cause: cause ?? '' };
-    if (outage !== watched.outage)
+    const isUnanswered = watched.outage !== undefined && !watched.watch.hasPassed;
+    const known = outage ?? (isUnanswered ? '' : undefined);
+    if (known !== watched.outage && known !== '')
       this.#parts.log.write(outage ? 'error' : 'notice', { code: outage ? 'request-fails' : 'request-passes', fields });
-    watched.outage = outage;
+    watched.outage = known;
     const text = `${outage}. The cluster restarts or moves the service if that can help. If the service has changed on purpose, run "pairbeat request add ${fields.unit}"`;
     return outage && formatFindings([{ level: 'outage', text }]);
   }

@@ -1,4 +1,5 @@
 /** Sends one unit's request while the unit runs here, and complains when it has failed for too long. */
+import { requestOutage } from '../../core/findings/report.ts';
 import type { ServiceComplaint } from '../../core/health/report.ts';
 import type { AddressedRequest, RequestFailure } from '../../core/network/client-request.ts';
 import { noAnswer } from '../../io/requests/send.ts';
@@ -29,7 +30,7 @@ interface Wait {
 
 export const requestIntervalMs: number = 5000;
 export const troubleIntervalMs: number = 1000;
-const outageMs = 9000;
+const outageMs = requestOutage.afterMs;
 const patienceMs = { running: 15_000, restarted: 8000, starting: 120_000 } as const;
 /** A busy service gets this many times as long, because only time distinguishes load from an endless loop. */
 const busyFactor = 12;
@@ -63,6 +64,11 @@ export class RequestWatch {
     const wait = this.#wait;
     if (this.#run?.heldMs !== undefined) return heldCause;
     return wait !== undefined && this.#parts.nowMs() - wait.sinceMs >= outageMs ? wait.failure.cause : undefined;
+  }
+
+  /** Whether a request has passed since the unit last began to run here. */
+  get hasPassed(): boolean {
+    return this.#run?.hasPassed === true;
   }
 
   /** While this is true, a failing request is no outage. */

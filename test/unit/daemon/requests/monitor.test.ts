@@ -8,12 +8,16 @@ import type { ServicePrograms } from '../../../../src/daemon/requests/programs.t
 import type { Operation } from '../../../../src/ports/agents.ts';
 import { configurationOf, engineOf } from '../fake-daemon.ts';
 
+const { sendRequest } = vi.hoisted(() => ({ sendRequest: vi.fn(() => new Promise(() => undefined)) }));
 vi.mock('../../../../src/io/requests/send.ts', async (original) => ({
   ...(await original<object>()),
-  sendRequest: () => new Promise(() => undefined),
+  sendRequest,
 }));
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => {
+  vi.useRealTimers();
+  sendRequest.mockReset();
+});
 
 function silentUnit(isHeld = false, reason = 'unconfirmed') {
   const { node } = engineOf(configurationOf('node1', { haresources: 'node1 systemd::shop\n' }));
@@ -28,6 +32,7 @@ function silentUnit(isHeld = false, reason = 'unconfirmed') {
     reason,
   });
   const published = new Map<string, string | undefined>();
+  const logged: string[] = [];
   const programs: Partial<ServicePrograms> = {
     sample: async () => ({ states: 'S', cpuMs: 0 }),
     tryWithoutClients: async () => (isHeld ? 'passes' : 'fails'),
@@ -37,7 +42,7 @@ function silentUnit(isHeld = false, reason = 'unconfirmed') {
     nowMs: () => Date.now(),
     programs: programs as ServicePrograms,
     publish: (name, value) => void published.set(name, value),
-    log: { write() {} } as never,
+    log: { write: (_level: string, { code }: { code: string }) => logged.push(code) } as never,
   });
   /** Returns the attribute for a start, and the findings. */
   const after = async (seconds: number): Promise<(string | undefined)[]> => {
@@ -49,7 +54,14 @@ function silentUnit(isHeld = false, reason = 'unconfirmed') {
   };
   const resource = groups[0]!.configuration.resources[0]!;
   const complaint = () => published.get(complaintAttribute('systemd::shop'));
-  return { after, complaint, start: () => monitor.beforeOperation({ id: 1, action: 'start', resource } as Operation) };
+  const start = () => monitor.beforeOperation({ id: 1, action: 'start', resource } as Operation);
+  const leaveAndReturn = async (): Promise<void> => {
+    Object.assign(groups[0]!, { ownership: 'stopped' });
+    await after(1);
+    start();
+    Object.assign(groups[0]!, { ownership: 'running' });
+  };
+  return { after, complaint, start, leaveAndReturn, logged };
 }
 
 it('publishes a start instead of an outage, until the start is no longer recent', async () => {
@@ -81,4 +93,17 @@ it('confirms a complaint only when the arbiter waits for that', async () => {
   const units = [silentUnit(), silentUnit(false, 'no-better-host'), silentUnit(true, 'moved-too-often')];
   for (const { after } of units) await after(130);
   expect(units.map(({ complaint }) => JSON.parse(complaint()!).isUnconfirmed)).toEqual([undefined, true, true]);
+});
+
+it('logs the end of an outage only after a request has passed, also if the unit was away', async () => {
+  const { after, leaveAndReturn, logged } = silentUnit();
+  sendRequest.mockResolvedValue({ kind: 'wrong', cause: 'the HTTP status is 500' });
+  await after(12);
+  await leaveAndReturn();
+  await after(12);
+  expect(logged).toEqual(['request-fails', 'request-fails']);
+  await leaveAndReturn();
+  sendRequest.mockResolvedValue(undefined);
+  await after(12);
+  expect(logged.slice(2)).toEqual(['request-passes']);
 });
