@@ -9,6 +9,7 @@ import type { NodeState } from '../../core/node/state.ts';
 import { replicationAttribute } from '../../core/replication/report.ts';
 import type { Outline } from '../../ports/outlook.ts';
 import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
+import { knownFaultCodes } from '../status/recovery-report.ts';
 
 export interface FitnessParts {
   /** Returns the status that the daemon would give in this state. */
@@ -59,10 +60,14 @@ function rescuesIn(node: NodeState, resources: readonly ClusterResource[]): stri
   const { self, peer } = node.options;
   const atPeer = resources.filter(({ key }) => held.has(key));
   const nowhere = resources.filter(
-    ({ key, servingOn, survivesLossOf }) =>
-      !held.has(key) && servingOn.length === 0 && survivesLossOf[peer]?.answer === 'yes',
+    (one) => !held.has(one.key) && one.servingOn.length === 0 && startsWithout(one, peer),
   );
   return [...new Set([...worthTakingOver(atPeer, self, peer), ...nowhere.map(({ key }) => key)])];
+}
+
+function startsWithout({ survivesLossOf }: ClusterResource, lost: string): boolean {
+  const survival = survivesLossOf[lost];
+  return survival?.answer === 'yes' || knownFaultCodes.includes(survival?.code);
 }
 
 /** Returns the keys of the resources among `held` that are worth a takeover. An address without its service is not. */
@@ -73,7 +78,7 @@ export function worthTakingOver(held: readonly ClusterResource[], self: string, 
     const others = held.filter((one) => !staying.includes(one));
     return others.some(({ address }) => address === undefined) ? worthTakingOver(others, self, peer) : [];
   }
-  const blocked = held.filter(({ shouldRun, survivesLossOf }) => shouldRun && survivesLossOf[peer]?.answer !== 'yes');
+  const blocked = held.filter((one) => one.shouldRun && !startsWithout(one, peer));
   if (blocked.length === 0) return held.map(({ key }) => key);
   // The scheduler's outlook follows constraints, but knows nothing of readiness.
   const mayLackService = blocked.some(({ on }) => on[self]?.unready !== undefined);

@@ -26,7 +26,7 @@ import { alternativesOf, type ListedResource, modelNodes, modelResources } from 
 import { followsFromSickness, sickHostProblem, sickHosts, sicknessBlockers, sicknessOn } from './model-sickness.ts';
 import { withDataBlockers, withheldOutages, withRecord } from './model-withheld.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
-import { recoveryProblems, withWaits } from './recovery-report.ts';
+import { knownFault, recoveryProblems, withWaits } from './recovery-report.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
 import type { Troubles } from './trouble-watch.ts';
 
@@ -88,10 +88,10 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...presentTroubles({ ...inputs, resources: listed })
       .filter(({ problem }) => !isWithheld(problem))
       .map(({ state, problem }) => withCause(reasonOf(state, problem), unpromoted, node)),
-    ...recoveryProblems(node).map((problem) => reasonOf('degraded', problem)),
     ...startingUnits(node, listed).map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
+    ...recoveryProblems(node).map((problem) => reasonOf('degraded', problem)),
     ...unprotectedVolumes(pair, listed).map((problem) => reasonOf('degraded', problem)),
     ...sickHosts(node, listed).map(({ state, problem }) => reasonOf(state, problem)),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
@@ -186,8 +186,10 @@ function nodeTroubles({ engine, troubles }: ModelInputs, found: readonly Verdict
   const { own = [], peer: theirs = [] } = troubles ?? {};
   // A check that fails on the peer is news even if one fails here too.
   const isNew = ({ state, code, text }: NodeTrouble): boolean =>
-    ['check-failed', 'files-not-applied', 'files-invalid'].includes(code) ||
-    !found.some((reason) => reason.text === text || (reason.code === code && reason.state === state));
+    code === 'check-failed'
+      ? !found.some((reason) => reason.text.startsWith(text.slice(0, text.indexOf(':') + 1) || text))
+      : ['files-not-applied', 'files-invalid'].includes(code) ||
+        !found.some((reason) => reason.text === text || (reason.code === code && reason.state === state));
   const reasonFor = (node: string, trouble: NodeTrouble): VerdictReason =>
     reasonOf(trouble.state, {
       code: trouble.blocks === undefined ? 'condition-peer-trouble' : 'survival-node-trouble',
@@ -267,12 +269,19 @@ function problemsOf(losses: Losses, node: Engine['node']): ReadonlyMap<Loss, Pro
     entry.of.push(loss);
     merged.set(text, entry);
   }
-  return new Map(
+  const problems = new Map(
     [...merged.values()].flatMap(({ obstacle, keys, of }) => {
       const problem = withResources(obstacle, [...keys]);
       return of.map((loss) => [loss, problem] as const);
     }),
   );
+  // These come last, because they must not hide an obstacle that refuses a rescue or a planned move.
+  for (const { resource, loss } of all.filter(({ loss }) => loss.obstacle === undefined)) {
+    const survivor = loss.lost === node.options.self ? node.options.peer : node.options.self;
+    const fault = resource.servingOn.includes(survivor) ? undefined : knownFault(node, resource.key, survivor);
+    if (fault !== undefined) problems.set(loss, fault);
+  }
+  return problems;
 }
 
 /** Without this reason, a reader would take the `running` of a resource in maintenance for a fact. */

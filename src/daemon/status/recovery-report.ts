@@ -2,13 +2,21 @@
 
 import type { Problem } from '../../core/base/result.ts';
 import { usPerMs, usPerSecond } from '../../core/base/types.ts';
+import { standingOf } from '../../core/checks/standing.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Placement } from '../../core/node/crm-plan.ts';
 import { canFenceLivePeer } from '../../core/node/fencing/sick-peer.ts';
 import { findGroup } from '../../core/node/groups/find-group.ts';
+import { checksOn } from '../../core/node/recovery/complaint.ts';
 import { entryOf, nextFailbackUs, nextMoveUs } from '../../core/node/recovery/ledger.ts';
 import { placementsIn } from '../../core/node/recovery/placement.ts';
-import { type Case, otherSide, type Service, sides } from '../../core/node/recovery/recovery-state.ts';
+import {
+  type Case,
+  type LedgerEntry,
+  otherSide,
+  type Service,
+  sides,
+} from '../../core/node/recovery/recovery-state.ts';
 import { serviceOf, servicesOf } from '../../core/node/recovery/services.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { describe, describeWithAdvice } from '../../messages/catalogue.ts';
@@ -100,12 +108,31 @@ export function withWaits(node: NodeState, nowUs: number, found: readonly Verdic
   return reasons;
 }
 
+const leftProblem = ({ id }: Service, { node, cause }: NonNullable<LedgerEntry['left']>): Problem => ({
+  code: 'recovery-left',
+  fields: { group: id, node, cause },
+});
+
 /** Returns the nodes to which a service does not return before a cleanup. */
 export const recoveryProblems = (node: NodeState): Problem[] =>
   [...(node.recovery?.ledger ?? [])].flatMap(([key, { left }]) => {
-    const group = serviceWith(node, key)?.id;
-    return left && group ? [{ code: 'recovery-left', fields: { group, node: left.node, cause: left.cause } }] : [];
+    const service = serviceWith(node, key);
+    return left && service ? [leftProblem(service, left)] : [];
   });
+
+/** The codes of `knownFault`. The node still starts the resource, so they must not keep a rescue from it. */
+export const knownFaultCodes: readonly (string | undefined)[] = ['recovery-left', 'check-failed'];
+
+/** Returns why the resource would probably not serve on that node, although it would start there. */
+export function knownFault(node: NodeState, key: string, name: string): Problem | undefined {
+  const service = node.recovery && serviceOf(node, key);
+  if (service === undefined) return undefined;
+  const { left } = entryOf(node, service.ledgerKey) ?? {};
+  if (left?.node === name) return leftProblem(serviceWith(node, service.ledgerKey) ?? service, left);
+  const { troubled } = standingOf(checksOn(node, name === node.options.self ? 'self' : 'peer'), service, true);
+  const [check, entry] = troubled.find(([, { state, weight }]) => state === 'failing' && weight === 0) ?? [];
+  return check ? { code: 'check-failed', fields: { check, node: name, cause: entry?.reason ?? '' } } : undefined;
+}
 
 /** Returns the waits during which everything works. */
 export function recoveryNotes(node: NodeState, nowUs: number): Pick<StatusReport, 'recoveryNotes'> {

@@ -29,12 +29,12 @@ function set(pair: VirtualPair, node: Name, name: string, value: string, isHidde
   void pair.services.get(node)!.command!({ verb: 'attribute', name, value, isHidden }, 'a check');
 }
 
-/** The request of `web` fails on node1, and 6 s later that is a complaint. */
-async function failRequest(pair: VirtualPair, restart: string): Promise<void> {
-  const name = reportingNameOf(pair.services.get('node1')!.node!.groups[0]!.configuration.resources[0]!);
-  set(pair, 'node1', findingsAttribute(name), 'outage: The request fails');
+/** The request of `web` has failed for 9 s, and 6 s later that is a complaint. */
+async function failRequest(pair: VirtualPair, restart: string, node: Name = 'node1'): Promise<void> {
+  const name = reportingNameOf(pair.services.get(node)!.node!.groups[0]!.configuration.resources[0]!);
+  set(pair, node, findingsAttribute(name), 'outage: The request fails');
   await pair.pass(6000);
-  set(pair, 'node1', complaintAttribute(name), JSON.stringify({ cause: 'the request fails', restart }));
+  set(pair, node, complaintAttribute(name), JSON.stringify({ cause: 'the request fails', restart }));
 }
 
 describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, (mode) => {
@@ -77,8 +77,8 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     });
   }
 
-  function check(pair: VirtualPair, node: Name, state: 'passing' | 'failing'): void {
-    for (const [name, value] of Object.entries(published({ groups: [group], state })))
+  function check(pair: VirtualPair, node: Name, state: 'passing' | 'failing', weight = 0): void {
+    for (const [name, value] of Object.entries(published({ groups: [group], state, weight })))
       set(pair, node, name, value, false);
   }
 
@@ -123,6 +123,86 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       await failRequest(pair, 'never');
       await pair.pass(3000);
       await expectWait(pair, 'request fails', 'stall', /stays on node1 for at least \d+ s, because node1 has/);
+    }));
+
+  /** Each node gives this one reason against a failover, or is PROTECTED. */
+  async function expectBlocker(pair: VirtualPair, code: string | undefined): Promise<void> {
+    for (const node of nodeNames) {
+      const { cluster, protection } = await statusOn(pair, node);
+      expect([protection.state, cluster!.verdict.canFailOver]).toEqual([
+        code ? 'CANNOT FAIL OVER' : 'PROTECTED',
+        !code,
+      ]);
+      if (code === undefined) continue;
+      expect(cluster!.verdict.reasons).toMatchObject([{ state: 'degraded', code, blocksFailover: true }]);
+      expect(cluster!.resources[0]!.survivesLossOf).toMatchObject({
+        node1: { answer: 'yes' },
+        node2: { answer: 'no', code },
+      });
+    }
+  }
+
+  const faults = {
+    'recovery-left': (pair: VirtualPair) => failRequest(pair, 'never'),
+    'check-failed': async (pair: VirtualPair) => {
+      check(pair, 'node2', 'passing');
+      check(pair, 'node1', 'failing');
+    },
+  };
+
+  async function leaveNode1(pair: VirtualPair, code: keyof typeof faults): Promise<void> {
+    await faults[code](pair);
+    await pair.pass(10_000);
+    await expectBlocker(pair, code);
+  }
+
+  const isBack = ({ machines }: VirtualPair): boolean => machines.node1.running.size > 0;
+
+  it('cannot fail over to the node that a failing request has left, until a cleanup', () =>
+    withPair('device', async (pair) => {
+      await leaveNode1(pair, 'recovery-left');
+      await pairbeat(pair, 'node2', 'cleanup');
+      await pair.pass(3000);
+      await expectBlocker(pair, undefined);
+    }));
+
+  it('cannot fail over to a node whose check fails, unless the check has a weight', () =>
+    withPair('device', async (pair) => {
+      await leaveNode1(pair, 'check-failed');
+      check(pair, 'node1', 'failing', -10);
+      await pair.pass(3000);
+      await expectBlocker(pair, undefined);
+    }));
+
+  it.each(['recovery-left', 'check-failed'] as const)('still rescues the service of a sick host after %s', (code) =>
+    withPair('device', async (pair) => {
+      await leaveNode1(pair, code);
+      symptoms.node2 = 'hungDisk';
+      await pair.pass(40_000);
+      expect(isBack(pair)).toBe(true);
+    }),
+  );
+
+  it.each([
+    ['a second fault', (pair: VirtualPair) => failRequest(pair, 'never', 'node2')],
+    ['a move', (pair: VirtualPair) => pairbeat(pair, 'node2', 'move', 'node1')],
+    ['a standby', (pair: VirtualPair) => pairbeat(pair, 'node2', 'standby', 'node2')],
+  ])('still returns to the node that it has left after %s', (_, cause) =>
+    withPair('device', async (pair) => {
+      await leaveNode1(pair, 'recovery-left');
+      await cause(pair);
+      await pair.pass(5000);
+      expect(isBack(pair)).toBe(true);
+    }),
+  );
+
+  it('does not attribute the restart for a request to a monitor', () =>
+    withPair('none', async (pair) => {
+      await failRequest(pair, 'now');
+      await pair.pass(3000);
+      expect(eventsOn(pair, 'node1').find(({ code }) => code.endsWith('resource-failed'))?.text).toMatch(
+        /web has failed(: | \()on node1, the request fails/,
+      );
     }));
 
   /** The node lists one failover since `sinceMs`, which began then, and its status shows the same. */
@@ -175,9 +255,9 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       ]);
     }));
 
-  it('lists the move after a failing request on both nodes, from the first sign of the outage', () =>
+  it('lists the move after a failing request on both nodes, from the first failed request', () =>
     withPair('none', async (pair) => {
-      const sinceMs = Date.now();
+      const sinceMs = Date.now() - 9000;
       await failRequest(pair, 'never');
       await pair.pass(10_000);
       for (const node of nodeNames) await expectFailover(pair, node, sinceMs, 'on node1, the request fails');
