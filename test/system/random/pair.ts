@@ -138,13 +138,13 @@ function serviceOf(name: string): [string, Service][] {
   return service === undefined ? [] : [[name, service]];
 }
 
-async function protect(site: Site, { mode, protection }: PairPlan): Promise<WeekWitness | undefined> {
+async function protect(site: Site, { mode, protection }: PairPlan, watchdog: string): Promise<WeekWitness | undefined> {
   if (protection === 'none') return undefined;
   if (protection === 'strip') {
     await (mode === 'crm' ? addStrip(site) : addToHaCf(site, 'stonith_host * fence_strip'));
     return undefined;
   }
-  await addToHaCf(site, await attachWatchdogs(site));
+  await addToHaCf(site, watchdog);
   const witness = await startWeekWitness(site, protection);
   const { argv, input = '' } = witness.add;
   for (const host of site.hosts) await host.must(argv, { input });
@@ -159,8 +159,10 @@ export async function setUp(site: Site, plan: PairPlan): Promise<RandomPair> {
   });
   for (const card of cards) await card.prepare?.(site);
   await resetHosts(site);
+  // Only a process that starts afterwards can use a simulated watchdog.
+  const watchdog = ['etcd', 'qnetd'].includes(plan.protection) ? await attachWatchdogs(site) : '';
   await initPair(site, '--mode', plan.mode, '--url', pageUrl);
-  const witness = await protect(site, plan);
+  const witness = await protect(site, plan, watchdog);
   const pair: RandomPair = { site, plan, witness, alerts: [], mails: startSink(), promises: new Map() };
   for (const card of cards) {
     await untilHealthy(site);
