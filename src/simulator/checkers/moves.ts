@@ -148,7 +148,9 @@ export class Moves implements Checker {
       departure.isForced ||=
         departure.fencedUs === undefined ? holder === node || !areBothMembers(world) : departure.taker?.ended !== false;
     const sinceUs = departure?.sinceUs ?? nowUs;
-    if (departure !== undefined && service.complainedUs > sinceUs - lagUs)
+    // A sick host may lose its power between the verdict and the first attempt to fence it.
+    const wasSick = this.#sickUs[holder]! > nowUs - lagUs - world.setup.deadtimeMs * 1000;
+    if (departure === undefined ? wasSick : service.complainedUs > sinceUs - lagUs)
       service.possibly = counted(possibly, sinceUs - lagUs, nowUs);
     service.complainedUs = never;
     service.hasFled = departure?.isRecovery === true && !departure.isForced;
