@@ -29,6 +29,7 @@ export const slowFiles: readonly string[] = [
   'unit/cli/pacemaker/commands/pacemaker3/pacemaker3.test.ts',
   'unit/cli/pacemaker/commands/pcs-calls.test.ts',
   'unit/cli/pairbeat/drill-process.test.ts',
+  'unit/cli/pairbeat/help-topics.test.ts',
   'unit/cli/pairbeat/init-command.test.ts',
   'unit/cli/pairbeat/pairbeat-process.test.ts',
   'unit/cli/pairbeat/pairbeat.test.ts',

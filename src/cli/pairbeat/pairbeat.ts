@@ -83,23 +83,19 @@ export async function runPairbeat(
   services: PairbeatServices,
 ): Promise<number> {
   if (argv[0] === 'help' && argv.length > 1) {
-    if (!subcommandNames.some((name) => name === argv[1])) {
-      const { addHelp } = await import('./support/help.ts');
-      return runProgram(argv, terminal, (program, finish) => addHelp(program, { terminal, finish }));
+    const [name, ...rest] = argv.slice(1).filter((word, index) => index === 0 || !word.startsWith('-'));
+    if (subcommandNames.some((known) => known === name) && !argv.includes('--search')) {
+      // commander would drop the action from `help COMMAND ACTION`. After a word, `patch` would not see `--help`.
+      const line = [name!, '--help', ...rest];
+      let usage = '';
+      await runPairbeat(line, { ...terminal, out: (text) => (usage += text) }, services);
+      const isAction = [['pairbeat', name, ...rest].join(' '), `"${rest.join(' ')}"`].some((text) =>
+        usage.includes(text),
+      );
+      if (isAction) return runPairbeat(line, terminal, services);
     }
-    // commander would drop the action from `help COMMAND ACTION`.
-    if (argv.length > 2) {
-      let shown = '';
-      const out: Terminal['out'] = (text, form) => {
-        shown += text;
-        terminal.out(text, form);
-      };
-      const code = await runPairbeat([...argv.slice(1), '--help'], { ...terminal, out }, services);
-      const words = argv.slice(1).filter((word) => /^\w[\w-]*$/.test(word));
-      if (words.length > 1 && !shown.startsWith(`Usage: pairbeat ${words.join(' ')} `))
-        terminal.error(`\nTo search the manual, run "pairbeat help --search ${words.join(' ')}".\n`);
-      return code;
-    }
+    const { addHelp } = await import('./support/help.ts');
+    return runProgram(argv, terminal, (program, finish) => addHelp(program, { terminal, finish }));
   }
   const adders = new Set(await Promise.all(neededFor(argv).map((name) => loaders[name]())));
   return runProgram(argv, terminal, (program, finish) => {

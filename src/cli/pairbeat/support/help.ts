@@ -8,7 +8,8 @@ import { table, wrap } from '../../common/text.ts';
 import { examplesText } from '../actions.ts';
 import { allCommandsText, subcommandNames, unknownCommand } from '../overview.ts';
 import { invocationOf, type QuerySession } from '../session.ts';
-import { inlineText, pageText } from './page-text.ts';
+import { type Match, searchManual } from './manual-search.ts';
+import { pageText } from './page-text.ts';
 
 interface Options {
   readonly all?: boolean;
@@ -16,19 +17,19 @@ interface Options {
   readonly json?: boolean;
 }
 
-/** The folders of the task pages. Other pages are printed by name, but neither listed nor searched. */
-const chapters: readonly string[] = ['start', 'configure', 'operate', 'recipes', 'migrate'];
-const mostMatches: number = 10;
+/** The task pages and their folders. Other pages are not listed. */
+const chapters: readonly string[] = ['questions', 'start', 'configure', 'operate', 'recipes', 'migrate'];
+const mostMatches: number = 5;
 
 export function addHelp(program: Command, session: QuerySession): void {
   const command = program
     .command('help')
     .description('print the help of a command, or list, search and print the pages of the manual')
-    .argument('[words...]', 'a command, "topics", a topic, a path such as docs/configure/links.md, or words to search')
+    .argument('[words...]', 'a command, "topics", a topic, a path such as docs/configure/links.md, or a question')
     .addOption(new Option('--all', 'list all commands').conflicts('search'))
-    .option('--search', 'search the task pages, even if the word is a command or a topic')
+    .option('--search', 'search the manual, even if the word is a command or a topic')
     .option('--json', 'print JSON: {apiVersion, request, ..., status: {code, message}}')
-    .addHelpText('after', examplesText(['help topics', 'help fencing | less', 'help --search witness']));
+    .addHelpText('after', examplesText(['help topics', 'help fencing | less', 'help how do I add a VIP']));
   command.action((words: readonly string[], options: Options) => {
     if (options.all && words.length > 0) command.error('--all takes no words');
     if (options.search && words.length === 0) command.error('--search needs a word');
@@ -52,12 +53,13 @@ function runHelp(session: QuerySession, subject: string, options: Options): numb
   const page = options.search ? undefined : pageNamed(subject, manual.value, tasks);
   if (page !== undefined) return succeed(invocation, { page }, () => pageText(terminal, page.markdown));
   const isList = subject === 'topics' && !options.search;
+  const forUsers = manual.value.filter(({ topic }) => !/^(README|internals|diagrams)/.test(topic));
   const topics: readonly Match[] = isList
     ? tasks.map(({ topic, title }) => ({ topic, title }))
-    : search(tasks, subject);
+    : searchManual(forUsers, subject);
   if (topics.length > 0) return succeed(invocation, { topics }, () => listText(terminal, topics, isList));
-  const unknown = options.search ? '' : `${unknownCommand(subject)} `;
-  const reason = `${unknown}No task page contains '${subject}'; "pairbeat help topics" lists them.`;
+  const unknown = options.search || subject.includes(' ') ? '' : `${unknownCommand(subject)} `;
+  const reason = `${unknown}The manual has nothing on '${subject}'; "pairbeat help topics" lists its pages.`;
   return fail(invocation, { code: 'usage', fields: { reason } });
 }
 
@@ -66,35 +68,6 @@ function pageNamed(name: string, all: readonly ManualPage[], tasks: readonly Man
   const wanted = topicOf(name.replace(/^docs\/|#.*/g, ''));
   const short = tasks.filter(({ topic }) => topic.endsWith(`/${wanted}`));
   return all.find(({ topic }) => topic === wanted) ?? (short.length === 1 ? short[0] : undefined);
-}
-
-interface Match extends Omit<ManualPage, 'markdown'> {
-  /** The sentence with the most of the words. */
-  readonly excerpt?: string;
-}
-
-/** Tells whether a word of the text begins with `start`, so that "ports" does not find "reports". */
-function hasWord(text: string, start: string): boolean {
-  const escaped = start.replace(/[^\w ]/g, '\\$&');
-  return new RegExp(/^\w/.test(start) ? `(?<![a-z])${escaped}` : escaped, 'i').test(text);
-}
-
-/** Returns the pages that contain every word. The phrase and words in the name count most, then words in one sentence. */
-function search(pages: readonly ManualPage[], subject: string): Match[] {
-  const words = subject.toLowerCase().match(/\S+/g) ?? [];
-  const wordsIn = (text: string): number => words.filter((word) => hasWord(text, word)).length;
-  const phraseIn = (text: string): number => Number(words.length > 1 && hasWord(text, words.join(' ')));
-  const rank = (text: string): number => wordsIn(text) + phraseIn(text);
-  const scored = pages.flatMap(({ topic, title, markdown }) => {
-    if (words.length === 0 || wordsIn(`${topic} ${markdown}`) < words.length) return [];
-    const sentences = inlineText(markdown.replace(/^# .*/, '')).split(/\n|(?<=[a-z]\.) | ?\| ?/);
-    const hits = sentences.filter((text) => wordsIn(text) > 0).sort((a, b) => rank(b) - rank(a));
-    const excerpt = hits[0]?.trim().replace(/^(#+|-|\d+\.) /, '') ?? '';
-    const name = `${topic} ${title}`;
-    const score = 1500 * phraseIn(`${name}\n${excerpt}`) + 1000 * wordsIn(name) + 100 * wordsIn(excerpt) + hits.length;
-    return [{ score, match: { topic, title, excerpt } }];
-  });
-  return scored.sort((a, b) => b.score - a.score).map(({ match }) => match);
 }
 
 function listText(terminal: Terminal, matches: readonly Match[], isWhole: boolean): string {

@@ -6,11 +6,13 @@ import type { Terminal } from '../../../../src/cli/common/terminal.ts';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
 import { pageText } from '../../../../src/cli/pairbeat/support/page-text.ts';
+import { performTask } from '../../../../src/cli/pairbeat/tasks/perform-task.ts';
 import { projectRoot } from '../../../support/project-root.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { run } from '../run-command.ts';
 
 vi.mock('../../../../src/admin/local/manual-pages.ts', { spy: true });
+vi.mock('../../../../src/cli/pairbeat/tasks/perform-task.ts', () => ({ performTask: vi.fn() }));
 
 const help = (...words: string[]) =>
   run((terminal) => runPairbeat(['help', ...words], terminal, { version: '7' } as PairbeatServices));
@@ -41,44 +43,67 @@ it('prefers a command to a page of the same name, unless it is asked to search',
   expect((await topicsOf('--search', 'witness'))[0]).toBe('configure/witness');
 });
 
-it("names the search for words that follow a command, because the command's help may not cover them", async () => {
-  const { out, error, code } = await help('backup', 'volume');
-  expect([code, out]).toEqual([0, expect.stringMatching(/^Usage: pairbeat backup /)]);
-  expect(error).toContain('"pairbeat help --search backup volume"');
-  expect((await topicsOf('--search', 'backup', 'volume')).slice(0, 3)).toContain('configure/volume');
+it.each(['add volume', 'request add', 'postgresql promote', 'patch --reboot'])(
+  'prints the usage for "%s"',
+  async (line) => {
+    const out = expect.stringMatching(`^Usage: pairbeat ${line.split(' ')[0]} `);
+    expect(await help(...line.split(' '))).toMatchObject({ code: 0, out, error: '' });
+  },
+);
+
+it('searches for words that follow a command and are not its action', async () => {
+  expect((await topicsOf('backup', 'volume')).slice(0, 3)).toContain('configure/volume');
 });
 
-it('names no search after the help of an action', async () => {
-  expect(await help('add', 'volume')).toMatchObject({
-    code: 0,
-    out: expect.stringMatching(/^Usage: pairbeat add volume /),
-    error: '',
-  });
+it.each(['patch the hosts', 'patch -- apt upgrade', 'patch'])('runs no command for "%s"', async (line) => {
+  await help(...line.split(' '));
+  expect(performTask).not.toHaveBeenCalled();
 });
 
-it('lists only the pages that contain every word, in any capitals', async () => {
-  const both = await topicsOf('REDFISH', 'proxmox');
-  expect(both).toContain('configure/fencing');
-  expect(both).not.toContain('recipes/redis');
-  expect((await help('redfish', 'proxmox')).out).toMatch(/^configure\/fencing: .*\n {4}\S/m);
-  expect((await help('redfish', 'xyzzy')).code).toBe(64);
+// The first three results leave room for edits of the manual, and for an answer on the page of questions.
+it.each([
+  ['How do I add a second "Virtual IP"?', 'configure/addresses'],
+  ['Which ports must I open in the firewall?', 'configure/links'],
+  ['Can I get an e-mail notification?', 'configure/alerts'],
+  ['qdevice', 'configure/witness'],
+  ['How to reinit a Patroni replica', 'recipes/postgresql/rejoin'],
+  ['exit codes', 'reference/exit-codes'],
+  ['cron jobs', 'configure/systemd-units'],
+])('answers %j, as one argument or several', async (question, topic) => {
+  const topics = await topicsOf(question);
+  expect(topics.slice(0, 3)).toContain(topic);
+  expect(await topicsOf(...question.split(' '))).toEqual(topics);
+  expect(topics.filter((one) => one.startsWith('internals'))).toEqual([]);
 });
 
-const searchIn = (pages: Record<string, string>, ...words: string[]): Promise<string[]> => {
-  const value = Object.entries(pages).map(([name, markdown]) => ({ topic: `start/${name}`, title: name, markdown }));
+it('reports an unknown command only for a single word without a hit', async () => {
+  expect(await help('stauts')).toMatchObject({ code: 64, error: expect.stringContaining('Did you mean status?') });
+  expect(await help('redfish', 'xyzzy')).toMatchObject({ code: 64, error: expect.not.stringContaining('Unknown') });
+  expect(await help('REDFISH')).toMatchObject({ code: 0, error: '' });
+});
+
+function useManual(pages: Record<string, string>): void {
+  const value = Object.entries(pages).map(([topic, text]) => ({
+    topic,
+    title: 'Title',
+    markdown: `# Title\n\n${text}`,
+  }));
   vi.mocked(readManual).mockReturnValueOnce({ ok: true, value });
-  return topicsOf('--search', ...words);
-};
+}
 
-it('finds the beginning of a word, and not its middle', async () => {
-  const pages = { a: 'The node reports it.', b: 'Open the ports.', c: 'It reads compose.env.' };
-  expect(await searchIn(pages, 'port')).toEqual(['start/b']);
-  expect(await searchIn(pages, '.env')).toEqual(['start/c']);
+it('finds other forms of a word, and not its middle', async () => {
+  useManual({ a: 'The node reports it.', b: 'Open the ports.' });
+  expect(await topicsOf('port')).toEqual(['b']);
 });
 
 it('lists a page that has the words as a phrase first', async () => {
-  const pages = { site: 'The site has a second link.', b: 'There is no second site.' };
-  expect(await searchIn(pages, 'second', 'site')).toEqual(['start/b', 'start/site']);
+  useManual({ a: 'One site, second link.', b: 'One link, second site.' });
+  expect(await topicsOf('second', 'site')).toEqual(['b', 'a']);
+});
+
+it('prints the best passage of a page with its heading', async () => {
+  useManual({ a: 'Use a cable.\n\n## Does a bond work?\n\nYes, as [a link](links).\n\n## Ports\n\nOpen them.' });
+  expect((await help('bonds')).out).toMatch(/^a: Title\n {4}Does a bond work\? Yes, as a link \[links]\.\n\n/);
 });
 
 it.each([['../CONTRIBUTING.md'], ['([xyzzy'], [' '], ['--all', 'status'], ['--search'], ['--bogus']])(
