@@ -49,8 +49,6 @@ interface AttributeUpdate {
 /** The limit for the updates in one message. The rest follows after the acknowledgement. */
 const charactersMax = 16_384;
 const resendBackOff: BackOff = { firstUs: usPerSecond, longestUs: 8 * usPerSecond, doublesEvery: 2 };
-/** A release that does not know these messages never replies, so resending is limited. */
-const attemptsMax = 8;
 const timerName = 'tell attributes';
 /**
  * Pseudo-attributes for the commands that agents call (src/commands/quick.sh). The peer has `#member` while it is a
@@ -88,8 +86,8 @@ export function publishAttributes(state: NodeState): void {
   // This node dropped the peer's attributes during the silence, which the peer may not have noticed.
   if (isPairbeatPeerUp && hasReturned) acknowledge(state);
   if (!isPairbeatPeerUp || outgoing.confirmed >= outgoing.lastChange) return disarm(timers, timerName);
-  // `outgoing.sent` is the highest change number sent, and `attempts` counts how often the message with it was sent.
-  const isWaiting = timers.armed.has(timerName) || outgoing.attempts >= attemptsMax;
+  // `outgoing.sent` is the highest change number sent. Resending lasts as long as the peer is a member.
+  const isWaiting = timers.armed.has(timerName);
   // New changes go out at once if nothing is unacknowledged. Otherwise they wait for the resend timer.
   if (outgoing.sent <= outgoing.confirmed || !isWaiting) sendUpdates(state);
 }

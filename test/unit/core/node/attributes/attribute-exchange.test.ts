@@ -64,6 +64,15 @@ describe('the exchange of attributes', () => {
     expect(answersTo(node.attributes.incoming.upTo + 1)).toBe(1);
   });
 
+  it('delivers the attributes to a restarted peer that has received nothing for a minute', () => {
+    const pair = TwoNodes.settled({ keepaliveMs: 30_000, warntimeMs: 60_000, deadtimeMs: 90_000, initdeadMs: 180_000 });
+    pair.command('node1', { verb: 'attribute', name: 'secret', value: '10', isHidden: true }).run(50);
+    pair.network = (from) => from === 'node2';
+    pair.restartDaemon('node2').run(70_000);
+    pair.network = () => true;
+    expect(pair.run(60_000).members.node2.engine.node.attributes.peerHidden.get('secret')).toBe('10');
+  });
+
   it('restores the attributes of a peer that was silent but never noticed', () => {
     const pair = split(pairThatDeletedLast(['node1'], true), (from) => from === 'node2');
     expect(attributesOfPeer(pair, 'node2')).toEqual({});
