@@ -148,7 +148,7 @@ export const controlMessages = {
     advice: 'Check that the run directory belongs to root and that its file system is writable.',
   },
   'operator-request': {
-    what: '{who} asked: {verb}[ {scope}][ {group}][ ({dryRun})].',
+    what: '{who} asked: {verb}[ {table}][ {scope}][ {group}][ ({dryRun})].',
     values: { dryRun: { true: 'dry run', false: '' } },
   },
 } as const satisfies MessageTable;

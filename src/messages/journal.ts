@@ -91,6 +91,7 @@ export const journalMessages = {
         stop: 'Handover at the shutdown of',
         start: 'Start of',
       },
+      protection: { PROTECTED: '' },
     },
   },
   'history-gap': { what: '{count} events were not stored: the disk was full or too slow.' },

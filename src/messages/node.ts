@@ -84,7 +84,7 @@ const membership: MessageTable = {
     what: '{peer} was silent for more than {deadtimeMs} ms; it was not fenced and may still run it (UNPROTECTED).',
   },
   'evidence-operator': { what: '{who} confirmed that it does not run on the peer.' },
-  'evidence-shared': { what: 'It may run on both nodes at once.' },
+  'evidence-shared': { what: 'It is a clone, of which each node has its own instance.' },
   'evidence-migration': { what: 'It was migrated live from {peer}.' },
 };
 
@@ -101,7 +101,7 @@ const groups: MessageTable = {
         leaseEnded: "this node has the witness's vote, and the peer's lease has ended",
         unprotected: 'the peer is silent; it was not fenced and may still run it (UNPROTECTED)',
         operator: 'an operator confirmed that it does not run on the peer',
-        shared: 'it may run on both nodes at once',
+        shared: 'it is a clone, of which each node has its own instance',
         migration: 'it is being migrated live from the peer',
       },
     },

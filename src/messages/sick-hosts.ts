@@ -15,16 +15,22 @@ export const sickHostMessages = {
   },
   'host-recovered': { what: '{node} passes the probes of its disks, systemd and memory again.' },
   'recovery-decided': {
-    what: 'The cluster {action} "{group}", because {cause}.',
+    what: 'The cluster {action}[ "{group}"], because[ faults have already moved it {count} times. It stays although] {cause}.',
     meaning: '{reason}',
     values: {
-      action: { restart: 'restarts', move: 'tries to move', fence: 'fences the host of', wait: 'cannot yet move' },
+      action: {
+        restart: 'restarts',
+        move: 'tries to move',
+        fence: 'fences the host of',
+        fencePeer: 'fences the peer',
+        wait: 'cannot yet move',
+      },
       reason: {
         'may-help': 'If that does not help, the service moves.',
         'better-host': 'It stays if the other node cannot run it.',
         'cannot-stop': 'No stop would work on that host.',
         'stop-overdue': 'The stops on that host have taken too long.',
-        'moved-too-often': 'Faults have moved it too often. "pairbeat status" shows when the wait ends.',
+        'moved-too-often': '"pairbeat status" shows when the wait ends.',
       },
     },
   },

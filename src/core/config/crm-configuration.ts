@@ -18,6 +18,9 @@ export const promotedSuffix = '#promoted';
 export const instanceOf = (name: string): string =>
   name.endsWith(promotedSuffix) ? name.slice(0, -promotedSuffix.length) : name;
 
+/** Lists groups for a user, to whom an instance stands for its Promoted role. */
+export const groupsText = (groups: readonly string[]): string => [...new Set(groups.map(instanceOf))].join(', ');
+
 /** A primitive, a group member, a clone instance, or the Promoted role of an instance. */
 export interface CrmResource {
   /** The ID from the CIB, followed by `#promoted` for a role. */

@@ -5,7 +5,7 @@
  *
  *  detect    from the last keepalive until silence is declared, or from the first sign of a trouble until the decision
  *            to move (zero in a handover)
- *  decide    until the first fence attempt or start
+ *  decide    until the first fence attempt, stop or start
  *  fence     until the fence device confirms (zero without fencing)
  *  lease     until the lease of the peer has ended (listed only if the takeover waited for that, with a witness)
  *  stop      until the giving node has stopped the groups (zero after a crash or a fencing)
@@ -36,10 +36,16 @@ export interface FailoverReport {
   /** What was wrong in a `failure`, as a clause. Earlier releases lack it. */
   readonly cause?: string;
   readonly agoMs: number;
+  /** The groups that have started on this node. */
   readonly groups: readonly string[];
+  /** On the giving node, the groups that have gone to the peer. Earlier releases lack it. */
+  readonly released?: readonly string[];
   /** The times in milliseconds since the last keepalive, the first sign of the cause, the handover request or the daemon's start. */
   readonly phases: readonly { readonly name: PhaseName; readonly startMs: number; readonly endMs: number }[];
-  /** `UNPROTECTED` if any start happened without fencing, otherwise `PROTECTED`. Empty if nothing was started. */
+  /**
+   * `UNPROTECTED` if the peer may still have run a started group, otherwise `PROTECTED`. Empty if nothing was started.
+   * Texts omit `PROTECTED`, which would read as the state of the pair.
+   */
   readonly protection: string;
   readonly totalMs: number;
 }
@@ -59,6 +65,7 @@ export interface Episode {
   readonly arrivedUs?: Microseconds;
   readonly fence?: { readonly startedUs: Microseconds; readonly finishedUs: Microseconds };
   readonly leaseEndedUs?: Microseconds;
+  readonly moves?: readonly Move[];
   /** The time at which the giving node of a handover had stopped its groups. */
   readonly releasedUs?: Microseconds;
   readonly firstStartUs?: Microseconds;
@@ -178,11 +185,13 @@ function includesMove(episode: Episode | undefined, { us, from, leftUs, released
 }
 
 /** A trouble is the cause of the silence or the handover with which the episode has begun. */
-function withMove(episode: Episode, { us, leftUs, releasedUs, trouble: found }: Move): Episode {
+function withMove(episode: Episode, move: Move): Episode {
+  const { us, leftUs, releasedUs, trouble: found } = move;
   const trouble = episode.trouble ?? found;
   return {
     ...episode,
     lastUs: us,
+    moves: [...(episode.moves ?? []).filter(({ group }) => group !== move.group), move],
     zeroUs: Math.min(episode.zeroUs, found?.sinceUs ?? leftUs),
     ...(!isLossOfNode(episode) && { releasedUs: Math.max(releasedUs, episode.releasedUs ?? 0) }),
     ...(trouble && { kind: 'failure', trouble, arrivedUs: us }),
@@ -203,7 +212,7 @@ function continues(current: Episode | undefined, record: Extract<FailoverRecord,
 function isPartOf(episode: Episode, { us, evidence }: Extract<FailoverRecord, { kind: 'start' }>): boolean {
   if (episode.isOver === true) return false;
   const isHandover = episode.kind === 'standby' || episode.kind === 'stop';
-  if (isHandover && episode.from === episode.self) return false;
+  if ((isHandover || episode.trouble) && episode.from === episode.self) return false;
   // The start of an offered group belongs to the handover even after a pause, because the giver may stop its groups
   // slowly.
   const isOffered =
@@ -240,7 +249,9 @@ function continuedBy(episode: Episode, record: FailoverRecord): Episode {
         ? { ...touched, releasedUs: record.us }
         : episode;
     case 'stop':
-      if (happened(episode) || (episode.kind !== 'crash' && episode.kind !== 'stop')) return episode;
+      if (!happened(episode) && !isLossOfNode(episode)) return episode;
+      // The next attempt after a failed start still belongs to the episode.
+      if ([...episode.starts.values()].some(({ group, failed }) => failed && group === record.group)) return episode;
       return { ...episode, stoppedHere: [...new Set([...(episode.stoppedHere ?? []), record.group])] };
     case 'start': {
       // A restart in place is no failover.
@@ -297,6 +308,7 @@ function report(episode: Episode, nowUs: Microseconds): FailoverReport {
     ...(episode.trouble && { cause: episode.trouble.cause }),
     agoMs: Math.round((nowUs - ends.announce) / 1000),
     groups: [...new Set(starts.map(({ group }) => group))].filter((group) => !failed.has(group)),
+    ...(episode.moves && episode.from === episode.self && { released: episode.moves.map(({ group }) => group) }),
     phases,
     protection: starts.length === 0 ? '' : episode.unprotected ? 'UNPROTECTED' : 'PROTECTED',
     totalMs: millisecondsAt(ends.announce),
@@ -309,7 +321,9 @@ function phaseEnds(episode: Episode, starts: readonly Start[]): Readonly<Record<
   const handover = episode.kind === 'standby' || episode.kind === 'stop' || (trouble && !fence && !silentUs);
   const detect = Math.max(zeroUs, trouble?.noticedUs ?? silentUs ?? zeroUs);
   const actedUs = fence?.startedUs ?? (leaseEndedUs === undefined ? firstStartUs : detect);
-  const decided = handover ? zeroUs : (actedUs ?? detect);
+  // A move that has been ordered may still wait for the other node, for example until its standby ends.
+  const leftUs = trouble && episode.moves ? Math.min(...episode.moves.map((move) => move.leftUs)) : zeroUs;
+  const decided = handover ? leftUs : (actedUs ?? detect);
   const decide = Math.max(detect, decided);
   const fenced = Math.max(decide, fence?.finishedUs ?? decide);
   const lease = Math.max(fenced, leaseEndedUs ?? fenced);

@@ -25,6 +25,7 @@ export interface Move {
   readonly kind: 'moved';
   readonly us: Microseconds;
   readonly from: NodeName;
+  readonly group: string;
   readonly leftUs: Microseconds;
   readonly releasedUs: Microseconds;
   readonly trouble?: Trouble;

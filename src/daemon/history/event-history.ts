@@ -10,6 +10,7 @@
 import type { LogLevel } from '../../core/base/log-level.ts';
 import type { Problem } from '../../core/base/result.ts';
 import { maskData } from '../../core/base/secret.ts';
+import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import { byTime, type HistoryEvent } from '../../core/journal/history/event.ts';
 import { Folding } from '../../core/journal/history/folding.ts';
@@ -77,6 +78,7 @@ export class EventHistory {
   #storeTimer: NodeJS.Timeout | undefined;
   #foldTimer: NodeJS.Timeout | undefined;
   #dropped = 0;
+  #task = '';
   readonly #openedUs: number;
   /** Stores the first events of the queue. An exception costs only the event that has caused it. */
   readonly #storeSome: () => void;
@@ -101,6 +103,7 @@ export class EventHistory {
   /** Takes each message of the daemon's log. */
   logged(level: LogLevel, message: Problem): void {
     if (level === 'debug' || level === 'info' || routineCodes.has(message.code)) return;
+    if (message.code === 'operator-request' && this.#isFurtherStep(message.fields)) return;
     this.lostCommits.logged(message);
     // The history travels in clear text, so it gets a finding without a program's output.
     const { summary } = message.fields;
@@ -176,6 +179,14 @@ export class EventHistory {
     while (this.#queue.length > 0) this.#storeSome();
     this.#own.flushSync();
     this.#copies.flushSync();
+  }
+
+  /** The first step of a task stands for the others, also for those that `procedure-step` requests on its behalf. */
+  #isFurtherStep({ who, table, step }: Problem['fields']): boolean {
+    if (step === undefined) return false;
+    const former = this.#task;
+    if (!String(who).startsWith('procedure-step of ')) this.#task = `${who} ${table}`;
+    return this.#task === former;
   }
 
   #note(level: LogLevel, { code, fields }: Problem, details: Pick<Noted, 'atMs' | 'failover'>): void {
@@ -263,7 +274,7 @@ export class EventHistory {
     if (node?.options.crm === undefined) return text;
     return text.replace(/\w+::[^\s,]*[^\s,.:]/g, (written) => {
       const group = node.groups.find(({ configuration }) => configuration.resources[0]?.written === written);
-      return group?.configuration.key ?? written;
+      return instanceOf(group?.configuration.key ?? written);
     });
   }
 }

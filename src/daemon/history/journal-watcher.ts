@@ -1,6 +1,6 @@
 /**
  * Finds the history events that have no log line, in the records that the daemon writes to its step journal: the start
- * of the daemon, the commands of operators, and each failover with the duration of its phases.
+ * of the daemon, the commands of scripts, and each failover with the duration of its phases.
  */
 import { durationText } from '../../core/base/duration-text.ts';
 import type { Problem } from '../../core/base/result.ts';
@@ -54,14 +54,15 @@ export class JournalWatcher {
     const [report] = reports([episode], this.#nowUs());
     if (report === undefined) return;
     this.#notedStarts = episode.starts.size;
-    const { agoMs, ...failover } = report;
+    const { agoMs, released: _released, ...failover } = report;
     const message = failoverMessage(report, episode.starts.size > 0);
     this.#note(message, { agoMs, failover: { ...failover, groups: failover.groups.slice(0, groupsMax) } });
   }
 
   #takeEvent(event: NodeEvent): void {
     if (event.type === 'boot') this.#note({ code: 'moment-boot', fields: { generation: event.generation } });
-    if (event.type !== 'command' || routineVerbs.has(event.command.verb)) return;
+    // A request on a socket has a log line already.
+    if (event.type !== 'command' || routineVerbs.has(event.command.verb) || event.who.endsWith('.sock')) return;
     this.#note({ code: 'moment-command', fields: { who: event.who, verb: event.command.verb } });
   }
 }

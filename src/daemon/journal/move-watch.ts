@@ -22,10 +22,14 @@ interface Place {
   releasedUs?: Microseconds | undefined;
   /** Since when an agent has reported an outage, or a request has failed. */
   outageUs?: Microseconds | undefined;
+  /** Since when the group has run without a sign of an outage. */
+  wellUs?: Microseconds | undefined;
   trouble?: Trouble | undefined;
   /** The state of the group on the other node in the last step. */
   there?: string;
 }
+
+const findingUs = requestOutage.afterMs * usPerMs;
 
 export class MoveWatch {
   readonly #places = new WeakMap<GroupState, Place>();
@@ -59,6 +63,7 @@ export class MoveWatch {
             kind: 'moved',
             us: nowUs,
             from: options[side],
+            group: group.key,
             leftUs,
             releasedUs,
             ...(trouble && { trouble }),
@@ -87,8 +92,10 @@ export class MoveWatch {
     const cases = first === undefined ? [] : [...recovery!.cases.values()].filter(concerns);
     const outage = outageOf(state, side, group);
     const isOfRequest = outage?.startsWith(`outage: ${requestOutage.prefix} `);
-    if (outage !== undefined) place.outageUs ??= nowUs - (isOfRequest ? requestOutage.afterMs * usPerMs : 0);
-    else if (ownership === 'running' && cases.length === 0) place.outageUs = undefined;
+    // A restart or a probe withdraws the finding for a moment, but a new outage is not reported this soon.
+    if (nowUs - (place.wellUs ?? nowUs) >= findingUs) place.outageUs = undefined;
+    if (outage !== undefined) place.outageUs ??= nowUs - (isOfRequest ? findingUs : 0);
+    place.wellUs = ownership === 'running' && outage === undefined ? (place.wellUs ?? nowUs) : undefined;
     const hasFailed = ownership === 'startFailed' || hasPresentFailure(state, side, group.key);
     // A restart by the arbiter counts as a failure, which may move the group too.
     const acted = cases.find(({ order }) => order) ?? cases.find(({ restartedUs }) => hasFailed && restartedUs);

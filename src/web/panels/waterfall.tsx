@@ -1,12 +1,13 @@
 /** Shows where the time of one failover went: a bar for each phase, on a common scale. */
 import type { JSX } from 'preact';
+import { groupsText } from '../../core/config/crm-configuration.ts';
 import type { HistoryEvent } from '../../core/journal/history/event.ts';
 import type { PhaseName } from '../../core/journal/waterfall.ts';
 import { durationText } from '../data/format.ts';
 
 const meanings: Readonly<Record<PhaseName, string>> = {
   detect: 'From the last keepalive or the first sign of trouble, until the cluster acted on it',
-  decide: 'Until the first attempt to fence or to start',
+  decide: 'Until the first attempt to fence, stop or start',
   fence: 'Until the fence device confirmed that the node was off',
   lease: 'Until the lease of the lost node had ended',
   stop: 'Until the former node had stopped the resources',
@@ -33,7 +34,9 @@ export function Waterfall({ failover }: { readonly failover: NonNullable<History
         ))}
       </dl>
       <p class="muted">
-        {[`${durationText(totalMs)} in all`, protection, groups.join(', ')].filter((part) => part !== '').join(' · ')}
+        {[`${durationText(totalMs)} in all`, protection === 'UNPROTECTED' && protection, groupsText(groups)]
+          .filter(Boolean)
+          .join(' · ')}
       </p>
     </div>
   );

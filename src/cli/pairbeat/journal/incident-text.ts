@@ -13,7 +13,7 @@ import { evidenceText } from '../../common/journal-text.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { paint, span, type Tone, wrap } from '../../common/text.ts';
 import { formatTime } from '../../common/time.ts';
-import { phaseBars } from './timeline-text.ts';
+import { backText, phaseBars } from './timeline-text.ts';
 
 /** Formats incidents without the notes on clocks and ownership. */
 export function incidentsText(terminal: Terminal, { nodes, incidents }: MergedTimeline): string {
@@ -60,11 +60,7 @@ function incidentText(terminal: Terminal, incident: Incident, nodes: readonly st
   // `from` is the node on which the incident began. `failover` holds the times that the node which took over has
   // measured for each phase, and `phaseBars` draws them as a bar chart.
   const { from, kind, fromWallSeconds, failover, moments } = incident;
-  // `protection` is UNPROTECTED for a takeover without fencing, and empty if nothing was started.
-  const back =
-    failover === undefined || failover.groups.length === 0
-      ? ''
-      : `; ${failover.groups.join(', ')} back after ${span(failover.totalMs)}${failover.protection === '' ? '' : ` (${failover.protection})`}`;
+  const back = failover?.groups.length ? `; ${backText(failover)}` : '';
   const what = kind === 'split' && nodes.length > 1 ? `${nodes.join(' and ')} lost contact` : `${from} ${kinds[kind]}`;
   const title = `${formatTime(fromWallSeconds)}  ${failover?.cause ?? what}${back}`;
   const bars = failover === undefined ? '' : phaseBars(terminal, failover);

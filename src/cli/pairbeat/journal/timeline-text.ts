@@ -2,6 +2,8 @@
  * Formats the default output of `pairbeat timeline`: a bar chart of the phases of each recent failover, followed by the
  * latest events of both nodes. Other users than operators, and an earlier daemon, get only this daemon's own.
  */
+
+import { groupsText } from '../../../core/config/crm-configuration.ts';
 import { plainText } from '../../../messages/plain-text.ts';
 import type { TimelineReport } from '../../../protocol/schemas.ts';
 import type { FailoverReport } from '../../../protocol/status.ts';
@@ -32,13 +34,15 @@ const kinds = {
 /** A phase that did not happen, such as fencing in a handover, has no duration and is omitted. */
 const shortestShownMs = 0.001;
 
-/** Formats one failover: a title and its phase bars. `protection` is UNPROTECTED if fencing was missing. */
+export const backText = ({ groups, totalMs, protection }: Omit<FailoverReport, 'agoMs'>): string =>
+  `${groupsText(groups)} back after ${span(totalMs)}${protection === 'UNPROTECTED' ? ' (UNPROTECTED)' : ''}`;
+
+/** Formats one failover: a title and its phase bars. */
 function waterfall(terminal: Terminal, failover: FailoverReport): string {
-  const { kind, from, agoMs, groups, protection, totalMs, cause } = failover;
+  const { kind, from, agoMs, groups, totalMs, cause } = failover;
   // The node that handed over knows only when it had stopped. The peer alone knows when the resources started.
-  const result =
-    groups.length > 0 ? `${groups.join(', ')} back after ${span(totalMs)}` : `handed over after ${span(totalMs)}`;
-  const title = `${kinds[kind] ?? kind} of ${from}, ${age(agoMs)} ago: ${result}${protection === '' ? '' : ` (${protection})`}${cause ? `, because ${cause}` : ''}`;
+  const result = groups.length > 0 ? backText(failover) : `handed over after ${span(totalMs)}`;
+  const title = `${kinds[kind] ?? kind} of ${from}, ${age(agoMs)} ago: ${result}${cause ? `, because ${cause}` : ''}`;
   return paint(terminal, 'strong', wrap(title, terminal.columns, '  ', '')) + phaseBars(terminal, failover);
 }
 

@@ -7,7 +7,7 @@
  */
 
 import { durationText } from '../../../core/base/duration-text.ts';
-import { instanceOf } from '../../../core/config/crm-configuration.ts';
+import { groupsText } from '../../../core/config/crm-configuration.ts';
 import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
 import { shownAndHidden } from '../../../protocol/contact.ts';
 import { rehearsalViewOf } from '../../../protocol/rehearsal-view.ts';
@@ -221,11 +221,10 @@ function rehearsalLines({ columns }: Terminal, status: StatusReport): string {
 
 function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): string {
   if (lastFailover === undefined) return '';
-  const { kind, from, groups, totalMs, agoMs, protection, cause } = lastFailover;
+  const { kind, from, groups, released, totalMs, agoMs, protection, cause } = lastFailover;
   // `protection` is set once a start was tried. If every group failed to start, nothing was taken over.
   if (groups.length === 0 && protection !== '') return '';
-  const what = [...new Set(groups.map(instanceOf))].join(', ');
-  // On the node that handed over, `groups` is empty, because only the peer knows when they started.
+  const what = groupsText(released ?? groups);
   const gave = `${from} handed over its resources`;
   // `kind` is the cause: the node `from` died, went into standby, was stopped, or had a resource that failed.
   const kindTexts = {

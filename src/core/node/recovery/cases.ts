@@ -175,9 +175,12 @@ function carryOut(
   const isNew = reason !== one.reason;
   Object.assign(one, { reason, cause, moving: (gained ?? services).map(({ keys }) => keys[0]!) });
   const isDamped = reason === 'moved-too-often';
+  const [first] = services;
+  const isNotable = action === 'fence' || (first !== undefined && (action !== 'wait' || isDamped));
   // The log of a sick host may be lost.
-  if (isNew && (action !== 'wait' || isDamped) && one.side === (source === 'host' ? 'peer' : 'self')) {
-    const fields = { group: services[0]?.id ?? state.options[one.side], action, reason, cause };
+  if (isNew && isNotable && one.side === (source === 'host' ? 'peer' : 'self')) {
+    const count = first && isDamped && { count: countOf(state, first.ledgerKey) };
+    const fields = { ...(first ? { group: first.id, action } : { action: 'fencePeer' }), reason, cause, ...count };
     state.effects.push({ type: 'log', level: 'warning', message: { code: 'recovery-decided', fields } });
   }
   // The fault has followed the service, so the node that it has left is not its cause.

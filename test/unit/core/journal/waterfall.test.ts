@@ -47,7 +47,7 @@ describe('failover waterfall', () => {
 
   it('is not changed by the fencing of a peer that is still heard', () => {
     const handover: JournalRecord[] = [
-      { kind: 'moved', us: 2000, from: node1, leftUs: 0, releasedUs: 1000 },
+      { kind: 'moved', us: 2000, from: node1, group: 'vip', leftUs: 0, releasedUs: 1000 },
       start(2000, 'vip', 0, stoppedByPeer),
       result(3000, 'vip', { finishedUs: 3000 }),
     ];
@@ -56,7 +56,7 @@ describe('failover waterfall', () => {
   });
 
   it('does not take the start of a resource that was stopped long ago for a move', () => {
-    const moved = { kind: 'moved', us: 90_000_000, from: node1, leftUs: 0, releasedUs: 1000 } as const;
+    const moved = { kind: 'moved', us: 90_000_000, from: node1, group: 'vip', leftUs: 0, releasedUs: 1000 } as const;
     expect(failovers([moved, start(90_000_000, 'vip', 0, stoppedByPeer)], 91_000_000)).toEqual([]);
   });
 
@@ -78,6 +78,31 @@ describe('failover waterfall', () => {
     const inPlace = start(30_000_000, 'vip', 0, { kind: 'heldHere', sinceUs: 302_000, first: 'unprotected' });
     const late = { finishedUs: 30_100_000, announcedUs: 30_100_000 };
     expect(only([...crash, inPlace, result(30_100_000, 'vip', late)]).phases).toEqual(only(crash).phases);
+  });
+
+  it.each(['web', 'other'])('is not made longer by a restart of %s, which the returned peer offers', (group) => {
+    const offered: StartEvidence = { kind: 'peerConfirmedStopped', peerGeneration: 2, reportVersion: 9, letter: 'o' };
+    const handover: JournalRecord[] = [
+      { kind: 'handoverRequested', us: 0, reason: 'stop', from: node1, to: node2 },
+      start(1000, 'web', 0, offered),
+      result(2000, 'web', {}),
+    ];
+    const restart: JournalRecord[] = [
+      { kind: 'stop', us: 18_000_000, group, index: 0 },
+      start(18_100_000, group, 0, offered),
+      result(18_200_000, group, {}),
+    ];
+    expect(only([...handover, ...restart])).toEqual(only(handover));
+  });
+
+  it('is not made longer by a later start on the node that a failure has made give up a group', () => {
+    const trouble = { cause: 'it fails', sinceUs: 0, noticedUs: 0 };
+    const given: JournalRecord[] = [
+      { kind: 'boot', us: 0, node: node1 },
+      { kind: 'moved', us: 2000, from: node1, group: 'vip', leftUs: 0, releasedUs: 1000, trouble },
+    ];
+    const replica = [start(30_000_000, 'db', 0, { kind: 'shared', configuration: '' }), result(31_000_000, 'db', {})];
+    expect(only([...given, ...replica])).toEqual(only(given));
   });
 
   it('lasts until the slowest resource serves, and to the last announcement', () => {

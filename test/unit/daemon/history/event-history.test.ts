@@ -115,6 +115,29 @@ it('folds the commands of a script, although each has another process ID', async
   expect([events.length, occurrences(events)]).toEqual([21, 100]);
 });
 
+it('has one line for each request, and for the steps of each task', () => {
+  const history = open();
+  const journal = history.watching({ isSegmentDue: () => false, beginSegment() {}, append() {} });
+  const ask = (who: string, fields: Record<string, string>): void =>
+    history.logged('notice', { code: 'operator-request', fields: { who: `${who} on admin.sock`, ...fields } });
+  for (const who of ['pairbeat of root (pid 1)', 'procedure-step of root (pid 2)', 'pairbeat of root (pid 3)'])
+    for (const step of ['examine', 'apply']) ask(who, { verb: 'procedureStep', table: 'web', step });
+  ask('root (pid 4)', { verb: 'cleanup' });
+  for (const who of ['root (pid 4) on admin.sock', 'a script'])
+    journal.append({
+      kind: 'event',
+      to: 'node',
+      step: 1,
+      event: { type: 'command', who, command: { verb: 'cleanup' } },
+    } as never);
+  expect(history.latest(10).map(({ text }) => text)).toEqual([
+    'pairbeat of root (pid 1) on admin.sock asked: procedureStep web.',
+    'pairbeat of root (pid 3) on admin.sock asked: procedureStep web.',
+    'root (pid 4) on admin.sock asked: cleanup.',
+    'a script asks: cleanup.',
+  ]);
+});
+
 it('stays within its share, and removes the oldest events first', async () => {
   const store = openHistoryStore(directory, 'own', 64 * 1024);
   for (let id = 1; id <= 2000; id++) store.append(eventWith(id));

@@ -3,6 +3,8 @@ import '../../../compatibility/differential/virtual/mocks.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { Terminal } from '../../../../src/cli/common/terminal.ts';
+import { timelineText } from '../../../../src/cli/pairbeat/journal/timeline-text.ts';
 import { findingsAttribute } from '../../../../src/core/findings/report.ts';
 import { complaintAttribute, type Symptom } from '../../../../src/core/health/report.ts';
 import { reportingNameOf } from '../../../../src/core/node/groups/replication-reports.ts';
@@ -222,6 +224,7 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     ['device', 'hungDisk', 'fence'],
     ['watchdog', 'hungDisk', 'lease'],
     ['device', 'failedDisk', 'stop'],
+    ['none', 'hungDisk', 'stop'],
   ] as const)('gives the sickness as the cause of a failover: %s, %s', (protection, kind, phase) =>
     withPair(protection, async (pair) => {
       const sinceMs = Date.now();
@@ -284,6 +287,58 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       for (const node of nodeNames) await expectFailover(pair, node, sinceMs, `${group} failed on node1`);
     }));
 
+  it('does not call a move PROTECTED on a pair without fencing, and names the service on both nodes', () =>
+    withPair('none', async (pair) => {
+      await failRequest(pair, 'never');
+      await pair.pass(10_000);
+      for (const node of nodeNames) {
+        const failovers = [(await statusOn(pair, node)).lastFailover!];
+        const out = timelineText({ columns: 200 } as Terminal, {
+          failovers,
+          entries: [],
+          history: eventsOn(pair, node),
+        });
+        expect(out).toMatch(/Failure of node1.*Failover after a failure on node1/s);
+        expect(out).not.toMatch(/\bPROTECTED/);
+        expect(await textOn(pair, node)).toContain(`${group} taken over from node1`);
+      }
+      expect((await statusOn(pair, 'node2')).lastFailover!.protection).toBe('PROTECTED');
+    }));
+
+  it('measures a move alike on both nodes, although a restart and a standby have delayed it', () =>
+    withPair('none', async (pair) => {
+      await pairbeat(pair, 'node2', 'standby', 'node2');
+      await pair.pass(3000);
+      const sinceMs = Date.now() - 9000;
+      await failRequest(pair, 'now');
+      // The daemon withdraws both attributes while the unit restarts.
+      const name = reportingNameOf(pair.services.get('node1')!.node!.groups[0]!.configuration.resources[0]!);
+      for (const attribute of [findingsAttribute(name), complaintAttribute(name)])
+        void pair.services.get('node1')!.command!({ verb: 'attribute', name: attribute, isHidden: true }, 'a check');
+      await pair.pass(2000);
+      await failRequest(pair, 'never');
+      await pair.pass(15_000);
+      await pairbeat(pair, 'node2', 'online', 'node2');
+      await pair.pass(10_000);
+      for (const node of nodeNames) {
+        const { agoMs, totalMs, phases } = (await statusOn(pair, node)).lastFailover!;
+        expect(Math.abs(Date.now() - agoMs - totalMs - sinceMs)).toBeLessThan(1500);
+        const { startMs, endMs } = phases.find(({ name }) => name === 'stop')!;
+        expect(endMs - startMs).toBeLessThan(1000);
+      }
+    }));
+
+  it('gives the earlier moves as the reason for not moving a service', () =>
+    withPair('none', async (pair) => {
+      for (const failing of ['node1', 'node2', 'node1']) {
+        for (const node of nodeNames) check(pair, node, node === failing ? 'failing' : 'passing');
+        await pair.pass(20_000);
+      }
+      expect(eventsOn(pair, 'node1').findLast(({ code }) => code === 'recovery-decided')!.text).toMatch(
+        /cannot yet move ".*web", because faults have already moved it 2 times\. It stays although the check web fails/,
+      );
+    }));
+
   it('lists no handover for a split, and still lists the next move on both nodes', () =>
     withPair('none', async (pair) => {
       for (const device of ['eth0', 'eth1']) pair.cutDevices.add(device);
@@ -313,6 +368,18 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
         expect(eventsOn(pair, 'node2').filter(({ atMs, failover }) => failover && atMs > sinceMs)).toMatchObject([
           { failover: { cause: 'last failed on node1', groups: ['web', 'last'] } },
         ]);
+      }));
+
+  if (mode === 'crm')
+    it('logs one decision for a group that leaves a sick host member by member', () =>
+      withPair('none', async (pair) => {
+        await crm(pair, 'node1', ['-F', 'configure', 'primitive', 'last', 'ocf:test:Recorder']);
+        await crm(pair, 'node1', ['-F', 'configure', 'group', 'shop', 'web', 'last']);
+        await pair.pass(10_000);
+        symptoms.node1 = 'hungDisk';
+        await pair.pass(40_000);
+        const decisions = eventsOn(pair, 'node2').filter(({ code }) => code === 'recovery-decided');
+        expect(decisions.map(({ subject }) => subject)).toEqual(['shop']);
       }));
 
   it('lists a planned move as a handover, and a crash as a crash, although a check fails on both nodes', () =>
