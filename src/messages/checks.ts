@@ -9,8 +9,7 @@ export const checkMessages: MessageTable = {
     what: 'The check {check} fails on {node}: {cause}.',
     meaning:
       'Its groups run on the other node if that node can take them and its checks are better. Otherwise they stay where they are.',
-    advice:
-      'If the program was refused because of its owner, run "chown root" on it, or name its owner with user= in its line in pairbeat.conf. If it ran, repair what the check tests.',
+    advice: 'Repair what the check tests, or its program.',
   },
   'check-passes': { what: 'The check {check} passes on {node}.' },
   'check-overdue': {

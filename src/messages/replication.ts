@@ -14,7 +14,7 @@ export const replicationMessages: MessageTable = {
   },
   'agent-finding': {
     what: '{resource} on {nodes}: {text}.',
-    advice: 'The finding ends without a cleanup when its cause is corrected.',
+    meaning: 'The finding ends without a cleanup when its cause is corrected.',
   },
   'move-empties-tables': { what: 'A move of {resource} would empty an unlogged table.', advice: '{remedy}.' },
   'replication-move-unsafe': {

@@ -1,9 +1,22 @@
 /** The messages about sick hosts, and those of `pairbeat health-failover`. */
 import type { MessageTable } from './template.ts';
 
+const inMaintenance = 'takes over nothing that is unmanaged or in maintenance';
+
+/** The obstacles to a failover that also prevent a move, by their codes. */
+export const moveObstacles = {
+  'survival-standby': 'is in standby',
+  'survival-refused': 'may not run it',
+  'survival-unmanaged': inMaintenance,
+  'survival-not-managed': inMaintenance,
+  'survival-node-maintenance': inMaintenance,
+  'survival-no-carrier': 'has no carrier for it',
+  'protection-start-failed': 'has failed to run it',
+} as const;
+
 export const sickHostMessages = {
   'host-sick': {
-    what: 'On {nodes}, {cause}.',
+    what: 'On {nodes}, {cause}[. That affects {affected}].',
     meaning: 'The host still sends keepalives, but cannot be relied on to run, start or stop a service.',
     advice: 'See the kernel log there, and repair or reboot the host. {setting}.',
     values: {
@@ -13,6 +26,7 @@ export const sickHostMessages = {
       },
     },
   },
+  'survival-sick-host': { what: 'If {lost} fails, only the sick host {survivor} is left for {resources}.' },
   'host-recovered': { what: '{node} passes the probes of its disks, systemd and memory again.' },
   'recovery-decided': {
     what: 'The cluster {action}[ "{group}"], because[ faults have already moved it {count} times. It stays although] {cause}.',
@@ -44,9 +58,9 @@ export const sickHostMessages = {
     advice: 'The wait ends by itself.',
   },
   'wait-no-better-host': {
-    what: '"{group}" stays on {node}, because {other} {obstacle}[. It is restarted in {restartMinutes} min].',
+    what: '"{group}" stays on {node}, because {other} {obstacle}[: {reason}][. It is restarted in {restartMinutes} min].',
     advice: 'Repair it on {node}. It moves by itself once {other} can serve it, which "pairbeat readiness" tests.',
-    values: { obstacle: { absent: 'is not online', unfit: 'could not serve it any better' } },
+    values: { obstacle: { absent: 'is not online', unfit: 'could not serve it any better', ...moveObstacles } },
   },
   'wait-cannot-stop': {
     what: '"{group}" stays on {node}, because no stop would work there, and {other} cannot fence that host.',
@@ -54,7 +68,8 @@ export const sickHostMessages = {
   },
   'wait-moved-too-often': {
     what: '"{group}" moves in {minutes} min at the earliest, because faults have moved it {count} times.',
-    advice: 'Find the cause on both hosts. To move it now, run "pairbeat cleanup {group}" on {other}.',
+    advice:
+      'Find the cause on both hosts. To move it now, run "pairbeat cleanup {group}"[. That {fencing} fence {node}, which resets it or switches it off].',
   },
   'recovery-left': {
     what: '"{group}" was moved away from {node}, because {cause}.',
@@ -62,7 +77,7 @@ export const sickHostMessages = {
     advice: 'Repair it on {node}, and run "pairbeat cleanup {group}".',
   },
   'recovery-paused': {
-    what: 'Faults have moved {group} {count} times. For {minutes} min, only a lost node or a command moves it again.',
+    what: 'Faults have moved {group} {count} times. For {minutes} min, it moves only after a lost node or a command, or with another service from a sick host[. It does not fail back for {failbackMinutes} min].',
     advice: 'If the cause is repaired, "pairbeat cleanup {group}" ends that wait.',
   },
   'recovery-stays': {

@@ -39,13 +39,22 @@ export function* outlookSteps({ question, isTwoNode, outline, decide }: OutlookI
       (primitive) => whyNotServedBy(after, resourceKeyOf(primitive), survivor.name) ?? sentenceOf(after, primitive.id),
     );
   }
+  const isHeld = nodes.some(({ placements = {} }) => Object.values(placements).some(({ kind }) => kind === 'hold'));
+  if (isHeld) yield;
+  const free = isHeld && decide({ ...question, nodes: nodes.map(({ placements: _, ...node }) => node) });
   const { cib, environment, recheckAtS } = now.cluster;
   return {
     standby: now.cluster.nodes.filter((node) => node.standby).map(({ name }) => name),
     idle,
     lostWith,
+    ...(free && { heldBack: free.cluster.primitives.filter((one) => moves(free, one)).map(resourceKeyOf) }),
     ...(recheckAtS === undefined ? {} : { recheckInMs: new CibReader(cib, environment).waitMsUntil(recheckAtS) }),
   };
+}
+
+function moves(decision: Decision, primitive: Primitive): boolean {
+  const { from, to } = outcomeOf(decision, primitive);
+  return to !== undefined && !from.includes(to);
 }
 
 /** Assumes that the operations in progress succeed. The scheduler would take a probe or a stop for a running resource. */

@@ -40,6 +40,8 @@ export interface Outlook {
   readonly idle: Readonly<Record<string, Obstacle>>;
   /** By node name, the resources that would not serve after the loss of that node. */
   readonly lostWith: Readonly<Record<string, Readonly<Record<string, Obstacle>>>>;
+  /** The resources that would move without the holds of the arbiter. It is absent if there is no hold. */
+  readonly heldBack?: readonly string[];
   /** The time after which a date rule or a timeout may change the answer. */
   readonly recheckInMs?: number;
 }

@@ -94,7 +94,10 @@ export class CheckLoop {
     if (!this.#isApproved) {
       const verdict = verdictOn({ ...program, args: [] });
       if (verdict.kind !== 'approved')
-        return ended({ kind: 'unstarted', how: `${program.file} was not run, because ${verdict.reason}` });
+        return ended({
+          kind: 'unstarted',
+          how: `${program.file} was not run, because ${verdict.reason}; see "pairbeat check"`,
+        });
       this.#isApproved = verdict.risk === undefined;
     }
     // The queue has the same name for every daemon, so a run also waits for one that the previous daemon began.

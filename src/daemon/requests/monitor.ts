@@ -1,6 +1,6 @@
 /** Connects the watches of the requests to the node. An outage becomes a finding, and a lasting one a complaint. */
 import { findingsAttribute, formatFindings, requestOutage, startingAttribute } from '../../core/findings/report.ts';
-import { complaintAttribute } from '../../core/health/report.ts';
+import { complaintAttribute, sicknessOf } from '../../core/health/report.ts';
 import { type AddressedRequest, addressed, isLoopback, type UnitRequest } from '../../core/network/client-request.ts';
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
@@ -99,7 +99,9 @@ export class RequestMonitor {
     if (known !== watched.outage && known !== '')
       this.#parts.log.write(outage ? 'error' : 'notice', { code: outage ? 'request-fails' : 'request-passes', fields });
     watched.outage = known;
-    const text = `${outage}. The cluster restarts or moves the service if that can help. If the service has changed on purpose, run "pairbeat request add ${fields.unit}"`;
+    const hint = `. If the service has changed on purpose, run "pairbeat request add ${fields.unit}"`;
+    const { stage = 'recovering' } = sicknessOf(this.#parts.node().attributes.hidden) ?? {};
+    const text = `${outage}${stage === 'recovering' ? hint : ''}`;
     return outage && formatFindings([{ level: 'outage', text }]);
   }
 

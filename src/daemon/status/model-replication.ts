@@ -15,6 +15,7 @@ import type { Replication, ResourceOnNode } from '../../protocol/cluster-model.t
 import { replicationFields } from '../../protocol/replication.ts';
 import { isActive, reportOn } from './agent-reports.ts';
 import { alternativesOf, type ListedResource } from './model-resources.ts';
+import { isAffectedOn } from './model-sickness.ts';
 
 /** Hides the configured secrets in a text. */
 export type Mask = (text: string) => string;
@@ -30,7 +31,12 @@ export function withReplication(
   const instancesOf = alternativesOf(node, reported);
   return reported.map((resource) => {
     const replication = replicationOf(resource, instancesOf(resource));
-    return replication === undefined ? resource : { ...resource, replication };
+    if (replication === undefined) return resource;
+    // The state stays, because the replica has every acknowledged write, and a move depends on that.
+    const sick = replication.redundant && resource.servingOn.find((name) => isAffectedOn(node, name, resource));
+    const { reportedBy: _, ...rest } = replication;
+    const detail = `Writes may fail or hang, because ${sick} is sick.`;
+    return { ...resource, replication: sick ? { ...rest, detail } : replication };
   });
 }
 

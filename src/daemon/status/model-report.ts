@@ -23,7 +23,7 @@ import { startingUnits, withFindings } from './model-findings.ts';
 import { findingReasons, verdictFindings, withUnloggedData, withUnready } from './model-readiness.ts';
 import { type Mask, missingPrimaries, withReplication, withReplicationObstacle } from './model-replication.ts';
 import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
-import { followsFromSickness, sickHostProblem, sickHosts, sicknessBlockers, sicknessOn } from './model-sickness.ts';
+import { followsFromSickness, sickHostProblem, sicknessBlockers, sicknessOn } from './model-sickness.ts';
 import { withDataBlockers, withheldOutages, withRecord } from './model-withheld.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
 import { knownFault, recoveryProblems, withWaits } from './recovery-report.ts';
@@ -65,7 +65,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     code === 'condition-nowhere' && [...withheld.keys()].some(({ key }) => key === fields['group']);
   const { self, peer } = node.options;
   const takeoverObstacles = new Map(
-    [self, peer].map((name) => [name, sickHostProblem(node, name) ?? takeoverObstacle(node, name)]),
+    [self, peer].map((name) => [name, sickHostProblem(node, name, listed) ?? takeoverObstacle(node, name)]),
   );
   const losses = lossesOf({ node, outline, outlook, troubles, takeoverObstacles }, listed);
   const problems = problemsOf(losses, node);
@@ -93,7 +93,10 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
     ...recoveryProblems(node).map((problem) => reasonOf('degraded', problem)),
     ...unprotectedVolumes(pair, listed).map((problem) => reasonOf('degraded', problem)),
-    ...sickHosts(node, listed).map(({ state, problem }) => reasonOf(state, problem)),
+    ...[self, peer]
+      .sort()
+      .flatMap((name) => sickHostProblem(node, name, listed) ?? [])
+      .map((problem) => reasonOf(problem.fields['affected'] ? 'down' : 'degraded', problem)),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
     ...findingReasons(findings, isPairReady ? [...problems.values()] : [], [self, peer]).map(({ state, problem }) =>
       reasonOf(state, problem),
@@ -108,8 +111,13 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
       ? [{ ...ofPair, text: `The pair is UNPROTECTED. ${ofPair.text}` }]
       : []),
   ];
+  // A move needs no fencing, so the obstacles to a takeover must not hide the others.
+  const obstaclesToMove = (keys: readonly string[], from: string): (Problem | undefined)[] =>
+    [...lossesOf({ node, outline, outlook, troubles, takeoverObstacles: new Map() }, listed)]
+      .filter(([{ key }]) => keys.map(instanceOf).includes(key))
+      .map(([, ofResource]) => ofResource.find(({ lost }) => lost === from)?.obstacle);
   const reasons = limitedReasons(
-    withWaits(node, inputs.nowUs, mostSeriousFirst([...found, ...nodeTroubles(inputs, found)])),
+    withWaits(node, inputs.nowUs, mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]), obstaclesToMove),
   );
   const resources = listed.map((resource) => ({
     ...resource,

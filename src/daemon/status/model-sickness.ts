@@ -3,7 +3,6 @@
 import type { Problem } from '../../core/base/result.ts';
 import { isHealthFailoverOn, type Sickness, sicknessOf } from '../../core/health/report.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import type { VerdictReason } from '../../protocol/cluster-model.ts';
 import type { VerdictFinding } from './model-readiness.ts';
 import type { ListedResource } from './model-resources.ts';
 
@@ -12,26 +11,23 @@ export function sicknessOn({ options, attributes }: NodeState, name: string): Si
   return sickness?.stage === 'sick' ? sickness : undefined;
 }
 
-export function sickHostProblem(node: NodeState, name: string): Problem | undefined {
+/** A running service needs neither systemd nor a new process, and an address needs no disk. */
+export const isAffectedOn = (node: NodeState, name: string, { servingOn, address }: ListedResource): boolean =>
+  address === undefined &&
+  servingOn.join() === name &&
+  ![undefined, 'systemd', 'processes'].includes(sicknessOn(node, name)?.kind);
+
+export function sickHostProblem(
+  node: NodeState,
+  name: string,
+  resources: readonly ListedResource[] = [],
+): Problem | undefined {
   const cause = sicknessOn(node, name)?.cause;
   if (cause === undefined) return undefined;
   const nodes = namesOf(node).filter((other) => sicknessOn(node, other)?.cause === cause);
   const setting = isHealthFailoverOn(node.attributes.hidden) ? 'on' : 'off';
-  return { code: 'host-sick', fields: { nodes: nodes.join(' and '), cause, setting } };
-}
-
-/** A running service needs neither systemd nor a new process, and an address needs no disk. */
-export function sickHosts(
-  node: NodeState,
-  resources: readonly ListedResource[],
-): { readonly state: VerdictReason['state']; readonly problem: Problem }[] {
-  return namesOf(node).flatMap((name) => {
-    const problem = sickHostProblem(node, name);
-    if (problem === undefined) return [];
-    const kind = sicknessOn(node, name)?.kind;
-    const serves = resources.some(({ servingOn, address }) => address === undefined && servingOn.join() === name);
-    return [{ state: serves && kind !== 'systemd' && kind !== 'processes' ? 'down' : 'degraded', problem }];
-  });
+  const affected = resources.filter((one) => nodes.some((each) => isAffectedOn(node, each, one))).map(({ id }) => id);
+  return { code: 'host-sick', fields: { nodes: nodes.join(' and '), cause, setting, affected: affected.join(', ') } };
 }
 
 /** These make a planned move refuse a sick host. */

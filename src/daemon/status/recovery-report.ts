@@ -7,19 +7,24 @@ import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Placement } from '../../core/node/crm-plan.ts';
 import { canFenceLivePeer } from '../../core/node/fencing/sick-peer.ts';
 import { findGroup } from '../../core/node/groups/find-group.ts';
-import { checksOn } from '../../core/node/recovery/complaint.ts';
+import { isInTransit } from '../../core/node/recovery/cases.ts';
+import { checksOn, complaintsAbout } from '../../core/node/recovery/complaint.ts';
 import { entryOf, nextFailbackUs, nextMoveUs } from '../../core/node/recovery/ledger.ts';
 import { placementsIn } from '../../core/node/recovery/placement.ts';
 import {
   type Case,
+  isLeftOnSickHost,
   type LedgerEntry,
   otherSide,
   type Service,
+  type Side,
   sides,
 } from '../../core/node/recovery/recovery-state.ts';
-import { serviceOf, servicesOf } from '../../core/node/recovery/services.ts';
-import type { NodeState } from '../../core/node/state.ts';
+import { holdsAny, serviceOf, servicesOf } from '../../core/node/recovery/services.ts';
+import { isOwnerOf, type NodeState } from '../../core/node/state.ts';
 import { describe, describeWithAdvice } from '../../messages/catalogue.ts';
+import { moveObstacles } from '../../messages/sick-hosts.ts';
+import type { Outlook } from '../../ports/outlook.ts';
 import type { VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, StatusReport } from '../../protocol/status.ts';
 
@@ -32,28 +37,46 @@ const pauseOf = (node: NodeState, { id, ledgerKey }: Service, nowUs: number): Pr
   group: id,
   count: entryOf(node, ledgerKey)?.count ?? 0,
   minutes: minutesUntil(nextMoveUs(node, ledgerKey), nowUs),
-  failbackMinutes: minutesUntil(nextFailbackUs(node, ledgerKey), nowUs),
 });
 
 /** Of the services that share an entry of the ledger, an administrator knows a group better than a role. */
 const serviceWith = (node: NodeState, key: string): Service | undefined =>
   servicesOf(node).find(({ ledgerKey, isRole }) => ledgerKey === key && !isRole) ?? serviceOf(node, key);
 
-const waitReasons: readonly (string | undefined)[] = [
-  'stall',
-  'restarting',
-  'no-better-host',
-  'cannot-stop',
-  'moved-too-often',
-];
+const waitReasons = ['stall', 'restarting', 'no-better-host', 'cannot-stop', 'moved-too-often'];
+
+/** Returns what keeps the peer of the node `from` from serving these groups. */
+type Obstacles = (keys: readonly string[], from: string) => readonly (Problem | undefined)[];
+type Wait = readonly [one: Case, service: Service, reason: string, obstacle?: Problem];
 
 /** Returns the cases in which a service stays where it fails. `cannot-stop` is also the reason of a fencing. */
-const waitsIn = (node: NodeState): (readonly [Case, Service])[] =>
-  [...(node.recovery?.cases.values() ?? [])].flatMap((one) => {
-    const service = serviceWith(node, serviceOf(node, one.moving[0] ?? '')?.ledgerKey ?? '');
-    const isFencing = one.reason === 'cannot-stop' && canFenceLivePeer(node);
-    return service !== undefined && waitReasons.includes(one.reason) && !isFencing ? [[one, service] as const] : [];
+function waitsIn(node: NodeState, obstacles?: Obstacles): Wait[] {
+  return [...(node.recovery?.cases.values() ?? [])].flatMap((one): Wait[] => {
+    const { side, source, reason = '' } = one;
+    // The first pause that ends lets all services leave a sick host.
+    const [key = ''] = one.moving
+      .flatMap((each) => serviceOf(node, each)?.ledgerKey ?? [])
+      .sort((left, right) => nextMoveUs(node, left) - nextMoveUs(node, right));
+    const service = serviceWith(node, key);
+    if (service === undefined) return [];
+    // The arbiter knows the peer's standby and constraints only for a sick host.
+    const mayBeBlocked =
+      reason === 'no-better-host' ||
+      (source !== 'host' && ['better-host', 'moved-too-often'].includes(reason) && !isInTransit(node, one));
+    const found = mayBeBlocked && node.peer.presence === 'up' ? obstacles?.(service.together, node.options[side]) : [];
+    const obstacle = found?.find((each) => each && Object.hasOwn(moveObstacles, each.code));
+    if (obstacle !== undefined) return [[one, service, 'no-better-host', obstacle]];
+    // `cannot-stop` is also the reason of a fencing.
+    const isFencing = reason === 'cannot-stop' && canFenceLivePeer(node);
+    return waitReasons.includes(reason) && !isFencing ? [[one, service, reason]] : [];
   });
+}
+
+/** Returns how certain it is that the end of the pause fences that host. */
+function fencingOf(node: NodeState, side: Side): string {
+  if (!isLeftOnSickHost(node.recovery, side) || !canFenceLivePeer(node)) return '';
+  return complaintsAbout(node, side).get(`${side} host`)?.stop === 'likely' ? 'may' : 'will';
+}
 
 /** Returns whether the reason reports the trouble of this case. */
 function reports(
@@ -74,10 +97,16 @@ function reports(
  * Adds each wait to the reason that reports its trouble, or else as a reason of its own. The code and the text of a reason
  * stay as they are, because scripts and alerts recognize it by them.
  */
-export function withWaits(node: NodeState, nowUs: number, found: readonly VerdictReason[]): VerdictReason[] {
+export function withWaits(
+  node: NodeState,
+  nowUs: number,
+  found: readonly VerdictReason[],
+  obstacles?: Obstacles,
+): VerdictReason[] {
   const reasons = [...found];
-  for (const [one, service] of waitsIn(node)) {
-    const { side, source, cause, reason = '', waitsUntilUs } = one;
+  for (const [one, service, reason, obstacle] of waitsIn(node, obstacles)) {
+    const { side, source, cause } = one;
+    const waitsUntilUs = reason === one.reason ? one.waitsUntilUs : undefined;
     const [here, other] = [node.options[side], node.options[otherSide(side)]];
     const endUs = reason === 'moved-too-often' ? nextMoveUs(node, service.ledgerKey) : waitsUntilUs;
     const remainingMs = Math.max(0, Math.round(((endUs ?? nowUs) - nowUs) / usPerMs));
@@ -86,10 +115,13 @@ export function withWaits(node: NodeState, nowUs: number, found: readonly Verdic
       ...{ cause, node: here, other, stalled: source === 'host' ? other : here },
       seconds: Math.max(1, Math.ceil(remainingMs / 1000)),
       restartMinutes: endUs === undefined ? '' : minutesUntil(endUs, nowUs),
-      obstacle: node.peer.presence === 'up' ? 'unfit' : 'absent',
+      obstacle: obstacle?.code ?? (node.peer.presence === 'up' ? 'unfit' : 'absent'),
+      reason: obstacle?.fields['reason'] ?? '',
+      fencing: fencingOf(node, side),
     };
     const wait = { reason, ...(endUs !== undefined && reason !== 'no-better-host' && { remainingMs }) };
-    const advice = describeWithAdvice({ code: `wait-${reason}`, fields });
+    const { what, advice: usual } = describe({ code: `wait-${reason}`, fields });
+    const advice = `${what} ${(obstacle && describe(obstacle).advice) || usual}`;
     const at = reasons.findIndex((each) => each.wait === undefined && reports(node, one, each));
     const code = 'recovery-waits';
     const known = reasons[at];
@@ -102,7 +134,7 @@ export function withWaits(node: NodeState, nowUs: number, found: readonly Verdic
         advice,
         wait,
       });
-    // The advice of the other sources would promise a move.
+    // The advice for a sick host would promise a move.
     else reasons[at] = { ...known, wait, advice: source === 'check' ? `${advice} ${known.advice}`.trim() : advice };
   }
   return reasons;
@@ -135,16 +167,21 @@ export function knownFault(node: NodeState, key: string, name: string): Problem 
 }
 
 /** Returns the waits during which everything works. */
-export function recoveryNotes(node: NodeState, nowUs: number): Pick<StatusReport, 'recoveryNotes'> {
+export function recoveryNotes(node: NodeState, nowUs: number, outlook?: Outlook): Pick<StatusReport, 'recoveryNotes'> {
   if (node.recovery === undefined) return {};
-  const shown = waitsIn(node).flatMap(([{ reason }, { id }]) => (reason === 'moved-too-often' ? id : []));
-  const paused = [...node.recovery.ledger.keys()]
-    .flatMap((key) => (nowUs < nextFailbackUs(node, key) && serviceWith(node, key)) || [])
-    .filter(({ id }) => !shown.includes(id))
-    .map((service) => ({
-      code: nowUs < nextMoveUs(node, service.ledgerKey) ? 'recovery-paused' : 'recovery-stays',
-      fields: pauseOf(node, service, nowUs),
-    }));
+  const shown = waitsIn(node).flatMap(([, { id }, reason]) => (reason === 'moved-too-often' ? id : []));
+  const wouldFailBack = (key: string): boolean =>
+    node.crm === undefined
+      ? node.options.autoFailback && holdsAny(node, isOwnerOf(node, findGroup(node, key)!) ? 'peer' : 'self', [key])
+      : outlook?.heldBack?.includes(key) === true;
+  const paused = [...node.recovery.ledger.keys()].flatMap((key) => {
+    const service = serviceWith(node, key);
+    const [endUs, isPaused] = [nextFailbackUs(node, key), nowUs < nextMoveUs(node, key)];
+    if (service === undefined || shown.includes(service.id)) return [];
+    const failbackMinutes = nowUs < endUs && service.together.some(wouldFailBack) ? minutesUntil(endUs, nowUs) : '';
+    const fields = { ...pauseOf(node, service, nowUs), failbackMinutes };
+    return isPaused || failbackMinutes ? { code: isPaused ? 'recovery-paused' : 'recovery-stays', fields } : [];
+  });
   const placementOf = placementsIn(node);
   const isHeldOff = (placement?: Placement): boolean => placement?.kind === 'hold' && placement.source === 'host';
   const held = sides

@@ -169,7 +169,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ...(inputs.requests?.length ? { requests: inputs.requests } : {}),
     ...(recipients.length > 0 && { alertRecipients: recipients }),
     healthFailover: { isOn: isHealthFailoverOn(inputs.engine.node.attributes.hidden) },
-    ...recoveryNotes(node, nowUs),
+    ...recoveryNotes(node, nowUs, outlook),
     ...upgradeReport(node, { ...inputs, transport: engine.transport }),
   };
 }

@@ -15,6 +15,7 @@ import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import { lacksRemedy } from '../../protocol/readiness.ts';
 import { isSetToStandby, type ListedResource } from './model-resources.ts';
+import { isAffectedOn } from './model-sickness.ts';
 import { clauseOf } from './peer-troubles.ts';
 import type { Troubles } from './trouble-watch.ts';
 
@@ -46,6 +47,7 @@ export function obstacleToSurvival(
     code,
     fields: { lost, survivor, ...fields },
   });
+  if (isAffectedOn(node, survivor, resource)) return because('survival-sick-host');
   if (!resource.servingOn.includes(survivor)) {
     const obstacle = takeoverObstacles.get(survivor);
     if (obstacle !== undefined) return obstacle;
@@ -88,7 +90,7 @@ function unmanagedObstacle(
   fields: { readonly lost: string; readonly survivor: string },
 ): Problem {
   const inMaintenance = node.options.crm?.maintenance?.nodes[0];
-  if (inMaintenance !== undefined)
+  if (inMaintenance !== undefined && node.options.crm?.maintenance?.isClusterWide !== true)
     return { code: 'survival-node-maintenance', fields: { ...fields, node: inMaintenance } };
   const isByCommand = groups.some(
     (group) => group.unmanaged !== undefined || peerStatementOf(node, group)?.unmanaged === true,

@@ -160,10 +160,11 @@ function monitoringNotes({ key, unmanaged, monitoring, underWay }: GroupReport, 
   }
   for (const { resource, status, ageMs } of monitoring?.resources ?? []) {
     const ago = ageMs === undefined ? '' : ` (${age(ageMs)} ago)`;
+    const prefix = resource === key ? '' : `${key}: `;
     if (status === 'unreliable')
-      lines.push(`${key}: the status action of ${resource} is unreliable, so it is not monitored`);
-    if (status === 'unknown') lines.push(`${key}: the status of ${resource} is unknown${ago}`);
-    if (status === 'stopped' || status === 'failed') lines.push(`${key}: ${resource} reports "${status}"${ago}`);
+      lines.push(`${prefix}the status action of ${resource} is unreliable, so it is not monitored`);
+    if (status === 'unknown') lines.push(`${prefix}the status of ${resource} is unknown${ago}`);
+    if (status === 'stopped' || status === 'failed') lines.push(`${prefix}${resource} reports "${status}"${ago}`);
   }
   if (monitoring !== undefined && monitoring.failures > 0 && !hasFailCounts)
     lines.push(`${key}: ${monitoring.failures} of ${monitoring.failuresMax} allowed failures on this node`);

@@ -89,8 +89,12 @@ function protectionText(terminal: Terminal, { protection, cluster, fencingGaps }
   const head = `${label}${paint(terminal, protectionTone[protection.state] ?? 'bad', protection.state)}\n`;
   const blockers = cluster?.verdict.reasons.filter(({ blocksFailover }) => blocksFailover) ?? [];
   const reasons = blockers.length > 0 ? blockers : [{ text: protection.reason, advice: protection.advice }];
+  // A line above has reported the absent peer, unless other failures have taken its place.
+  const isRepeated =
+    /^protection-peer-(left|silent|never-seen|deaf)$/.test(blockers[0]?.code ?? '') &&
+    cluster?.verdict.reasons.slice(0, conditionsShown).some(({ code }) => /^condition-peer-(?!trouble)/.test(code));
   const lines = reasons
-    .slice(0, conditionsShown)
+    .slice(isRepeated ? 1 : 0, conditionsShown)
     .map(({ text, advice }) => wrap(text, terminal.columns, '  ') + wrap(advice, terminal.columns, '     ', '  -> '));
   const more = reasons.length - conditionsShown;
   const gap = wrap(fencingGaps?.warning ?? '', terminal.columns, '  ');

@@ -213,6 +213,40 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     }),
   );
 
+  it.each([true, false])('gives the end of the pause, and that of a pending failback: %s', (returns) =>
+    withPair(
+      'device',
+      async (pair) => {
+        await endure(pair, 'node1', 'failedDisk', 25);
+        await endure(pair, 'node1', undefined, 60);
+        await endure(pair, returns ? 'node1' : 'node2', 'failedDisk', 25);
+        await endure(pair, returns ? 'node1' : 'node2', undefined, 60);
+        for (const node of nodeNames) {
+          const [note] = (await statusOn(pair, node)).recoveryNotes!;
+          expect(note).toMatch(/For 9 min, .* with another service from a sick host/);
+          expect(note!.includes('does not fail back for 59 min')).toBe(returns);
+        }
+        await pair.pass(600_000);
+        expect((await statusOn(pair, 'node1')).recoveryNotes).toEqual(
+          returns ? [expect.stringContaining('does not fail back for 49 min')] : undefined,
+        );
+      },
+      returns,
+    ),
+  );
+
+  it('warns that the end of the pause fences a host with a hung disk', () =>
+    withPair('device', async (pair) => {
+      for (const node of ['node1', 'node2'] as const) {
+        await endure(pair, node, 'failedDisk', 25);
+        await endure(pair, node, undefined, 5);
+      }
+      expect(await endure(pair, 'node1', 'hungDisk', 70)).toBe(untouched);
+      expect((await statusOn(pair, 'node1')).cluster?.verdict.reasons[0]?.advice).toContain('That will fence node1');
+      expect(await pairbeat(pair, 'node1', 'cleanup')).toMatchObject({ code: 0 });
+      expect(await endure(pair, 'node1', 'hungDisk', 10)).toBe(fenced);
+    }));
+
   it('names the wait and the command that ends it, on both nodes', () =>
     withPair('device', async (pair) => {
       for (const node of ['node1', 'node2'] as const) {
@@ -225,8 +259,10 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       for (const node of nodeNames)
         expect((await statusOn(pair, node)).cluster?.verdict.reasons).toContainEqual(
           expect.objectContaining({
-            text: 'On node1, it has failedDisk.',
-            advice: expect.stringMatching(`moves in 9 min at the earliest.*"pairbeat cleanup ${group}" on node2`),
+            text: `On node1, it has failedDisk. That affects ${group}.`,
+            advice: expect.stringMatching(
+              `moves in 9 min at the earliest.*"pairbeat cleanup ${group}". That may fence node1`,
+            ),
             wait: { reason: 'moved-too-often', remainingMs: expect.closeTo(520_000, -5) },
           }),
         );
@@ -253,7 +289,12 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       expect(await endure(pair, 'node1', 'hungDisk', 60)).toBe(untouched);
       for (const node of nodeNames)
         expect((await statusOn(pair, node)).cluster?.verdict.reasons).toMatchObject([
-          { state: 'down', text: 'On node1, it has hungDisk.', advice: expect.stringContaining('health-failover') },
+          {
+            state: 'down',
+            text: expect.stringContaining('On node1, it has hungDisk.'),
+            advice: expect.stringContaining('health-failover'),
+          },
+          { code: 'survival-sick-host' },
         ]);
       await must(pair, 'health-failover');
       expect(await endure(pair, 'node1', 'hungDisk', 15)).toBe(fenced);
@@ -310,7 +351,8 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       pair.fail('node1', 'web', 'monitor');
       await endure(pair, 'node2', 'hungDisk', seconds);
       expect((await statusOn(pair, 'node2')).cluster?.verdict.reasons).toMatchObject([
-        { text: 'On node1 and node2, it has hungDisk.' },
+        { text: expect.stringContaining('On node1 and node2, it has hungDisk.') },
+        { code: 'survival-sick-host' },
       ]);
       await endure(pair, 'node2', undefined, 30);
       await endure(pair, 'node1', undefined, 3);

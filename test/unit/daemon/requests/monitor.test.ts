@@ -1,7 +1,7 @@
 /** What the monitor of the requests publishes about a unit that does not answer, in simulated time. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { findingsAttribute, startingAttribute } from '../../../../src/core/findings/report.ts';
-import { complaintAttribute } from '../../../../src/core/health/report.ts';
+import { complaintAttribute, sicknessAttribute } from '../../../../src/core/health/report.ts';
 import { createRecovery } from '../../../../src/core/node/recovery/recovery-state.ts';
 import { RequestMonitor } from '../../../../src/daemon/requests/monitor.ts';
 import type { ServicePrograms } from '../../../../src/daemon/requests/programs.ts';
@@ -61,7 +61,7 @@ function silentUnit(isHeld = false, reason = 'unconfirmed') {
     start();
     Object.assign(groups[0]!, { ownership: 'running' });
   };
-  return { after, complaint, start, leaveAndReturn, logged };
+  return { after, complaint, start, leaveAndReturn, logged, node };
 }
 
 it('publishes a start instead of an outage, until the start is no longer recent', async () => {
@@ -78,6 +78,14 @@ it('publishes an outage of a unit that it has not seen start, with the clients a
     undefined,
     expect.stringMatching(/^outage: .*only without its clients/),
   ]);
+});
+
+it('promises no recovery, and suggests another request only on a host without a symptom', async () => {
+  const { after, node } = silentUnit();
+  expect((await after(12))[1]).toMatch(/no answer[^.]*\. If the service has changed on purpose/);
+  const sickness = JSON.stringify({ kind: 'hungDisk', cause: 'the disk hangs', stage: 'suspect' });
+  node.attributes.hidden.set(sicknessAttribute, sickness);
+  expect((await after(1))[1]).toMatch(/no answer[^.]*$/);
 });
 
 it('complains about a lasting outage, unless the clients are its cause', async () => {

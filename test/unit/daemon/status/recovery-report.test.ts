@@ -8,6 +8,7 @@ import { timelineText } from '../../../../src/cli/pairbeat/journal/timeline-text
 import { findingsAttribute } from '../../../../src/core/findings/report.ts';
 import { complaintAttribute, type Symptom } from '../../../../src/core/health/report.ts';
 import { reportingNameOf } from '../../../../src/core/node/groups/replication-reports.ts';
+import { replicationAttribute } from '../../../../src/core/replication/report.ts';
 import { statusFor } from '../../../../src/protocol/public-view.ts';
 import type { FailoverReport, StatusReport } from '../../../../src/protocol/status.ts';
 import { crm, pairbeat } from '../../../compatibility/differential/virtual/commands.ts';
@@ -125,6 +126,73 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       await failRequest(pair, 'never');
       await pair.pass(3000);
       await expectWait(pair, 'request fails', 'stall', /stays on node1 for at least \d+ s, because node1 has/);
+    }));
+
+  it('names the standby that keeps a failing service where it is', () =>
+    withPair('none', async (pair) => {
+      await pairbeat(pair, 'node1', 'standby', 'node2');
+      await failRequest(pair, 'never');
+      await pair.pass(3000);
+      const advice = /stays on node1, because node2 is in standby\. Run "pairbeat online node2"/;
+      await expectWait(pair, 'request fails', 'no-better-host', advice);
+      await pairbeat(pair, 'node1', 'online', 'node2');
+      await pair.pass(3000);
+      expect(pair.machines.node2.running.size).toBe(1);
+    }));
+
+  it('names the maintenance that keeps a service with a failing check where it is', () =>
+    withPair('none', async (pair) => {
+      await pairbeat(pair, 'node1', 'maintenance', 'on');
+      check(pair, 'node2', 'passing');
+      check(pair, 'node1', 'failing');
+      await pair.pass(5000);
+      const advice = /stays on node1, because node2 .* maintenance\. When you are done: "pairbeat maintenance off"/;
+      await expectWait(pair, 'check web fails on node1', 'no-better-host', advice);
+      expect(await textOn(pair, 'node1')).not.toContain('chown');
+    }));
+
+  it('names the failures that keep a failing service off the peer', () =>
+    withPair('none', async (pair) => {
+      pair.fail('node1', 'web', 'monitor');
+      await pair.within(120_000, () => pair.machines.node2.running.size > 0);
+      await failRequest(pair, 'never', 'node2');
+      await pair.pass(3000);
+      await expectWait(pair, 'request fails', 'no-better-host', /stays on node2, because node1 .*fail.*cleanup/);
+    }));
+
+  if (mode === 'crm')
+    it('names the ban that keeps a failing service off the peer', () =>
+      withPair('none', async (pair) => {
+        await crm(pair, 'node1', ['-F', 'resource', 'ban', 'web', 'node2']);
+        await failRequest(pair, 'never');
+        await pair.pass(3000);
+        await expectWait(pair, 'request fails', 'no-better-host', /because node2 may not run it: .*crm resource clear/);
+      }));
+
+  it('names a stopped peer once', () =>
+    withPair('none', async (pair) => {
+      await pair.stop('node2');
+      const text = await textOn(pair, 'node1');
+      expect(text).toContain('CANNOT FAIL OVER');
+      expect(text.match(/was stopped|systemctl start/g)).toEqual(['was stopped', 'systemctl start']);
+    }));
+
+  it('names the services of a sick host, and neither calls them protected nor their replication sound', () =>
+    withPair('device', async (pair) => {
+      await pairbeat(pair, 'node2', 'health-failover', '--off');
+      const name = reportingNameOf(pair.services.get('node1')!.node!.groups[0]!.configuration.resources[0]!);
+      set(pair, 'node1', replicationAttribute(name), 'state=synchronous');
+      set(pair, 'node1', findingsAttribute(name), 'outage: The request fails');
+      symptoms.node1 = 'hungDisk';
+      await pair.pass(40_000);
+      for (const node of nodeNames) {
+        const text = await textOn(pair, node);
+        expect(text).toContain(`DOWN: On node1, it has hungDisk. That affects ${group}.`);
+        expect(text).toContain(`CANNOT FAIL OVER If node2 fails, only the sick host node1 is left for ${group}.`);
+        expect(text).toContain('replication is synchronous. Writes may fail or hang, because node1 is sick.');
+        expect(text).not.toContain('without a cleanup');
+      }
+      expect(await pairbeat(pair, 'node2', 'move', 'node2')).toMatchObject({ code: 0 });
     }));
 
   /** Each node gives this one reason against a failover, or is PROTECTED. */
