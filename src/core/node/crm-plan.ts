@@ -90,7 +90,8 @@ export interface Placement {
    * the same, until a time has passed or an administrator ends it. `stay`: the service remains in spite of the cause.
    */
   readonly kind: 'leave' | 'avoid' | 'hold' | 'stay';
-  readonly source: 'host' | 'check' | 'service' | 'ledger';
+  /** A hold with `delay` only postpones a failback. The end of any other hold makes one due in haresources mode. */
+  readonly source: 'host' | 'check' | 'service' | 'ledger' | 'delay';
   /** A clause that names the node. */
   readonly cause: string;
 }

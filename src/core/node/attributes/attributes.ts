@@ -122,7 +122,7 @@ const keepaliveValueMax = 256;
 export function attributeFields({ attributes: { own, hidden, outgoing }, recovery }: NodeState): Field[] {
   if (outgoing.confirmed > 0) return [];
   const hasHolds =
-    Boolean(recovery?.cases.size) ||
+    [...(recovery?.cases.values() ?? [])].some(({ side }) => side === 'self') ||
     [ledgerAttribute, reliefAttribute, sicknessAttribute].some((name) => hidden.has(name));
   if (own.size === 0 && !hasHolds) return [];
   const entries = [...(hasHolds ? new Map(own).set(awaitedAttribute, '1') : own)]

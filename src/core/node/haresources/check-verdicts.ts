@@ -14,8 +14,8 @@ import type { NodeState } from '../state.ts';
 
 export type CheckVerdict =
   | { readonly kind: 'leave'; readonly cause: string }
-  /** `wait`: the peer is unfit for now. `stay`: the group has `preempt=no`, or its data is here. `free`: the checks do not object to a move. */
-  | { readonly kind: 'wait' | 'stay' | 'free' };
+  /** `wait`: the peer is unfit for now. `delay`: a failback that is due comes later. `stay`: the group has `preempt=no`, or its data is here. `free`: the checks do not object to a move. */
+  | { readonly kind: 'wait' | 'delay' | 'stay' | 'free' };
 
 /** Returns undefined if this node has no checks, nothing is in trouble, and no unit has a record. */
 export function checkVerdicts(state: NodeState): ((group: GroupState) => CheckVerdict) | undefined {
@@ -36,6 +36,7 @@ export function checkVerdicts(state: NodeState): ((group: GroupState) => CheckVe
     if (dataSide === 'peer' && there?.source !== 'host' && line.wasMovedByCommand !== true)
       return { kind: 'leave', cause: `only ${options.peer} has its current data` };
     if (!standingOf(own, service, true).preempts) return { kind: 'stay' };
+    if (there?.source === 'delay' && !isAwaited) return { kind: 'delay' };
     return { kind: isAwaited || there !== undefined ? 'wait' : 'free' };
   };
 }
@@ -44,7 +45,8 @@ export function checkVerdicts(state: NodeState): ((group: GroupState) => CheckVe
 export function withoutHeldBack(state: NodeState, groups: readonly GroupState[]): readonly GroupState[] {
   const verdictOf = checkVerdicts(state);
   if (verdictOf === undefined) return groups;
-  for (const group of groups) if (verdictOf(group).kind === 'wait') checkMovesOf(state).owed.add(group.key);
+  for (const group of groups)
+    if (['wait', 'delay'].includes(verdictOf(group).kind)) checkMovesOf(state).owed.add(group.key);
   return groups.filter((group) => ['free', 'leave'].includes(verdictOf(group).kind));
 }
 

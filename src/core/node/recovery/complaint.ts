@@ -132,7 +132,11 @@ function hostComplaint(state: NodeState, side: Side): Complaint | undefined {
   // Without a report, the peer would seem to hold nothing.
   if (symptom === undefined || !state.peer.fresh || state.peer.report === undefined) return undefined;
   // A service that runs on both nodes would not count as moved, and would then pass the ledger with this order.
-  if (state.groups.some(({ disputedSinceUs }) => disputedSinceUs !== undefined)) return undefined;
+  const runsTwice = ({ key, disputedSinceUs }: GroupState): boolean =>
+    disputedSinceUs !== undefined &&
+    ownershipOn(state, side, key) === 'running' &&
+    ownershipOn(state, other, key) !== 'stopFailed';
+  if (state.groups.some(runsTwice)) return undefined;
   const { rescues } = fitnessOf(hiddenOn(state, other));
   const isRescued = ({ key }: GroupState): boolean => rescues.includes(instanceOf(key));
   const stuck = state.groups.filter((group) => mustLeave(state, side, group, symptom));

@@ -21,7 +21,7 @@ import { traitsOf } from '../traits.ts';
 import { isInTransit } from './cases.ts';
 import { checksOn, hasTrouble, hiddenOn } from './complaint.ts';
 import { entryOf, nextFailbackUs, writeEntry } from './ledger.ts';
-import { type Case, otherSide, type Service, type Side, sides } from './recovery-state.ts';
+import { otherSide, type Service, type Side, sides } from './recovery-state.ts';
 import { holdsAny, serviceOf, servicesOf } from './services.ts';
 
 export type Placements = (service: Service, side: Side) => Placement | undefined;
@@ -45,8 +45,21 @@ export function placementsIn(state: NodeState): Placements | undefined {
         keys.some((key) => one.order?.pending.has(key)) &&
         (one.reason === 'better-host' || isInTransit(state, one)),
     )?.cause;
-  const openCase = (side: Side, keys: readonly string[]): Case | undefined =>
-    cases.find((one) => one.side === side && one.moving.some((key) => keys.includes(key)));
+  /** Returns what delays a failback to `side`, which would otherwise be due. */
+  const causeToDelay = ({ together }: Service, side: Side): string | undefined => {
+    // Only the arbiter moves a service away from a complaint, because the ledger must count that move.
+    const holder = hosts[otherSide(side)];
+    if (holder?.kind === 'avoid') return holder.cause;
+    const open = cases.find(
+      (one) =>
+        one.side !== side &&
+        (one.source === 'service' || reports[side] === undefined) &&
+        one.moving.some((key) => together.includes(key)),
+    );
+    // If the peer lost its power now, no device could confirm that, and the service would need a command.
+    const isUnfenceable = isDeviceAwaited && side === 'peer';
+    return open?.cause ?? (isUnfenceable ? `no fence device has reported ${options.peer} as on yet` : undefined);
+  };
 
   return (service, side) => {
     const other = otherSide(side);
@@ -71,14 +84,8 @@ export function placementsIn(state: NodeState): Placements | undefined {
       return host;
     if (holdsAny(state, side, service.together)) return undefined;
     if (isAwaited && runsThere) return { kind: 'hold', source: 'ledger', cause: 'the nodes have only just met' };
-    // Only the arbiter moves a service away from a complaint, because the ledger must count that move.
-    const complaint = hosts[other]?.kind === 'avoid' ? hosts[other] : openCase(other, service.together);
-    if (complaint !== undefined && runsThere && !isReleased(state, service))
-      return { kind: 'hold', source: 'ledger', cause: complaint.cause };
-    // If the peer lost its power now, no device could confirm that, and the service would need a command.
-    if (isDeviceAwaited && side === 'peer' && runsThere)
-      return { kind: 'hold', source: 'ledger', cause: `no fence device has reported ${options.peer} as on yet` };
-    return ledgerHold(state, service, side);
+    const delay = runsThere && !isReleased(state, service) ? causeToDelay(service, side) : undefined;
+    return ledgerHold(state, service, side) ?? (delay ? { kind: 'hold', source: 'delay', cause: delay } : undefined);
   };
 }
 
@@ -111,14 +118,17 @@ function isReleased(state: NodeState, { ledgerKey }: Service): boolean {
 
 /** Ends the pause and the holds of these groups on both nodes, for an administrator. */
 export function endWaits(state: NodeState, keys: readonly string[]): void {
-  const isHeld = sides.some((side) => hostPlacement(state, side)) || Boolean(state.recovery?.cases.size);
+  const isHeld =
+    sides.some((side) => hostPlacement(state, side)) ||
+    Boolean(state.recovery?.cases.size) ||
+    awaitsDoubtedDevice(state);
   for (const key of new Set(keys.flatMap((one) => serviceOf(state, one)?.ledgerKey ?? [])))
     if (isHeld || entryOf(state, key) !== undefined) writeEntry(state, key, { count: 0, lastUs: state.nowUs });
 }
 
 /** Only a new `crm resource move` does so, because a forgotten one would undo every rescue. */
 export function endWaitsForMoves(state: NodeState, former: NodeOptions): void {
-  if (state.recovery === undefined || former.awaitsCib === true) return;
+  if ((state.recovery === undefined && !awaitsDoubtedDevice(state)) || former.awaitsCib === true) return;
   const isNew = (key: string): boolean => {
     const { movedTo } = crmResource(state.options.crm, key) ?? {};
     return movedTo !== undefined && movedTo !== crmResource(former.crm, key)?.movedTo;

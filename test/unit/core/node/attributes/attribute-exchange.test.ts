@@ -65,7 +65,7 @@ describe('the exchange of attributes', () => {
   });
 
   it('delivers the attributes to a restarted peer that has received nothing for a minute', () => {
-    const pair = TwoNodes.settled({ keepaliveMs: 30_000, warntimeMs: 60_000, deadtimeMs: 90_000, initdeadMs: 180_000 });
+    const pair = TwoNodes.settled({ keepaliveMs: 30_000, deadtimeMs: 90_000, initdeadMs: 180_000 });
     pair.command('node1', { verb: 'attribute', name: 'secret', value: '10', isHidden: true }).run(50);
     pair.network = (from) => from === 'node2';
     pair.restartDaemon('node2').run(70_000);

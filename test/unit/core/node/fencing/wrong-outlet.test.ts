@@ -47,6 +47,7 @@ it('gives nothing back to a peer that has booted until the device has reported i
   };
   expect([...returned('off').crash('node1').run(30_000).members.node2.running]).toContain('vip#0');
   expect([...returned('on').run(4000).members.node1.running]).toContain('vip#0');
+  expect([...returned('on').command('node2', { verb: 'cleanup' }).run(500).members.node1.running]).toContain('vip#0');
 });
 
 it('keeps the doubt when the parameters change while the peer is silent', () => {

@@ -198,6 +198,30 @@ it('does not fail back from a failing check to a node that has not published its
   expect(countOf(nodeOf(pair, 'node1'), 'vip')).toBe(1);
 });
 
+it('leaves a service where an administrator has put it, after a complaint that moved nothing', () => {
+  const pair = settled().command('node1', { verb: 'standby', scope: 'all' }).run(1000);
+  const [{ written }] = nodeOf(pair, 'node1').groups[0]!.configuration.resources;
+  complain(pair, 'never', { moves: [] });
+  expect(holder(set(pair, 'node2', complaintAttribute(written), undefined).run(30_000))).toBe('node2');
+});
+
+it('rescues from a sick host whose copy of another group has failed to stop after a split brain', () => {
+  const state = nodeWith({
+    groups: {
+      vip: { atPeer: { ownership: 'running' } },
+      web: { is: 'running', set: { disputedSinceUs: 1 }, atPeer: { ownership: 'stopFailed' } },
+    },
+  });
+  const sick = JSON.stringify({ kind: 'failedDisk', cause: 'its disk fails', stage: 'sick' });
+  state.attributes.incoming = { generation: state.peer.generation, upTo: 1 };
+  state.attributes.hidden.set(settingAttribute, '1 on');
+  state.attributes.peerHidden = new Map([
+    [settingAttribute, '1 on'],
+    [sicknessAttribute, sick],
+  ]);
+  expect([...complaintsAbout(state, 'peer').keys()]).toEqual(['peer host']);
+});
+
 it('gives the reason of a stop for each service by itself', () => {
   const pair = settled();
   const reasons = (): string[] => ['vip', 'web'].map((key) => stopReasonOf(nodeOf(pair, 'node1'), key));
