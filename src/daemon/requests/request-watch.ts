@@ -109,7 +109,7 @@ export class RequestWatch {
 
   /** Called when the unit's stop begins. Returns whether that stop recovers a hung service. */
   noteStop(): boolean {
-    const wait = this.#wait?.trial === 'fails' ? this.#wait : undefined;
+    const wait = this.#wait?.trial === undefined ? undefined : this.#wait;
     if (wait !== undefined) Object.assign(wait, { trial: undefined, stoppedMs: this.#parts.nowMs() });
     this.#run = undefined;
     return wait?.failure.kind === 'silent';

@@ -200,6 +200,13 @@ it.each([
   expect(await run(125)).toContainEqual(expect.stringContaining('restart'));
 });
 
+it("treats an administrator's stop of a hung unit as a recovery, although the arbiter has asked for no test", async () => {
+  const { watch, run } = service();
+  await run(20);
+  await run(40, { send: hangs, awaitsConfirmation: () => false });
+  expect([watch.complaint?.isUnconfirmed, watch.noteStop()]).toEqual([true, true]);
+});
+
 it('does not take the work of answering with errors for load', async () => {
   const { run } = service();
   await run(20);
