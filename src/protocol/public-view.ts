@@ -18,6 +18,9 @@ const withheld = 'for root and the group haclient only';
 /** Matches the sentence about a failing check. Its output follows the name of the node. */
 const checkOutput = /(\bcheck [\w.-]+ fails on [\w.-]+)(?:: | \().*/s;
 
+/** Matches the URL in the cause of a move, which may contain a token. */
+const requestUrl = /(\bthe request) \w+:\S+/g;
+
 /** Matches the sentence about an undelivered alert, which goes on with the recipient and its answer. */
 const alertRecipient = /(\balert of \S+ was not delivered): .*/s;
 
@@ -100,6 +103,7 @@ function publicModel(status: StatusReport): Pick<StatusReport, 'cluster' | 'cond
     return typeof rest === 'string'
       ? rest
           .replace(checkOutput, '$1')
+          .replace(requestUrl, '$1')
           .replace(findingDetails, `$1 (details ${withheld}).`)
           .replace(alertRecipient, '$1.')
       : rest;
@@ -123,8 +127,10 @@ export function timelineFor({ isOperator }: Reader, complete: TimelineReport): T
   return { ...report, entries, failovers: report.failovers.map(publicFailover) };
 }
 
-const publicFailover = (failover: FailoverReport): FailoverReport =>
-  failover.cause === undefined ? failover : { ...failover, cause: failover.cause.replace(checkOutput, '$1') };
+function publicFailover(failover: FailoverReport): FailoverReport {
+  const cause = failover.cause?.replace(checkOutput, '$1').replace(requestUrl, '$1');
+  return cause === undefined ? failover : { ...failover, cause };
+}
 
 /** Hides a resource's arguments, except for addresses and systemd units, which every user can see anyway. */
 function withoutArguments(resource: string): string {

@@ -30,6 +30,12 @@ test('other users see placement and failures, but no resource arguments or agent
   expect(seen.alarms).toMatchObject([{ code: 'start-failed', text: 'mysql did not start' }]);
 });
 
+test('other users see that a request has caused a move, but not its URL', () => {
+  const cause = `on node1, the request http://192.0.2.1/?token=${secret} fails: the HTTP status is 500`;
+  const seen = statusFor({ isOperator: false }, { ...status, lastFailover: { cause } as never });
+  expect(seen.lastFailover?.cause).toBe('on node1, the request fails: the HTTP status is 500');
+});
+
 test('operators see everything but secrets', () => {
   const masked = JSON.stringify(status).replace('PASSWORD=Sekret4711', 'PASSWORD=******');
   expect(JSON.stringify(statusFor({ isOperator: true }, status))).toBe(masked);
