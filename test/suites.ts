@@ -186,7 +186,7 @@ export const suites: readonly Suite[] = [
     program: program('system/random/main.ts'),
     args: {
       ci: ['--seed', '7', '--rounds', '3'],
-      gate: ['--seed', '4', '--seeds', '6', '--rounds', '6'],
+      gate: ['--seed', '121', '--seeds', '6', '--rounds', '6'],
       rotation: ['--seed', '10', '--seeds', '12', '--rounds', '10'],
     },
     needs: ['hosts', 'witnesses', 'compiler'],

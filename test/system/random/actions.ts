@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Outcome } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
+import { serviceAddress } from '../tasks/pair.ts';
 import { reboot } from '../tasks/services/shop.ts';
 import { type Card, type Command, type Fault, type Invocation, isFault } from './cards.ts';
 import type { Observer } from './observer.ts';
@@ -12,6 +13,8 @@ export interface Typed {
   readonly invocation: Invocation;
   readonly outcome: Outcome;
   readonly hadEffect: boolean;
+  /** Whether nothing else had happened in the round when it ended. */
+  readonly wasAlone: boolean;
 }
 
 /** A procedure waits up to ten minutes for its peer, which the repair brings back long before. */
@@ -25,6 +28,9 @@ export class Actions {
   readonly commands: Promise<Typed>[] = [];
   /** The moves and losses of hosts that are no recoveries. */
   forces: number = 0;
+  /** Whether a card lasts that may make a service wait, and one that the pair cannot know of. */
+  mayWait: boolean = false;
+  hasHiddenFault: boolean = false;
   /** The time by which the pair should have noticed every fault. */
   noticedMs: number = 0;
   readonly #repairs: (() => unknown)[] = [];
@@ -43,6 +49,7 @@ export class Actions {
     await sleep(action.atMs);
     this.cards.push(card);
     this.forces += card.forces ?? 0;
+    this.mayWait ||= card.mayWait === true && !(isFault(card) && action.endsAfterMs !== undefined);
     await (isFault(card) ? this.#strike(card, action, host) : this.#type(card, action, host));
   }
 
@@ -58,10 +65,15 @@ export class Actions {
     this.noticedMs = Math.max(this.noticedMs, performance.now() + seconds * 1000);
   }
 
-  async #strike({ begin, repair, strikes, noticeS }: Fault, { card, endsAfterMs }: Action, host: Host): Promise<void> {
+  async #strike(
+    { begin, repair, strikes, isHidden, noticeS }: Fault,
+    { card, endsAfterMs }: Action,
+    host: Host,
+  ): Promise<void> {
     this.#observer.note(`${card} on ${host.name}`);
     const hosts = strikes === undefined ? [] : strikes === 'both' ? this.#pair.site.hosts : [host];
     for (const each of hosts) this.struck.add(each);
+    this.hasHiddenFault ||= isHidden === true && !host.hasAddress(serviceAddress);
     await begin(host, this.#pair);
     this.#notice(endsAfterMs === undefined ? noticeS : 0);
     if (repair === undefined) return;
@@ -74,21 +86,24 @@ export class Actions {
     await repair(host, this.#pair);
   }
 
-  async #type({ invoke }: Command, { card, endsAfterMs, interruption }: Action, host: Host): Promise<void> {
+  async #type({ invoke, forces = 0 }: Command, { card, endsAfterMs, interruption }: Action, host: Host): Promise<void> {
     const invocation = await invoke(host, this.#pair, this.#round);
     const [line, pidFile] = [invocation.argv.join(' '), `/run/${card}.pid`];
     this.#observer.note(`${host.name}# ${line}`);
     const argv = ['setsid', '-w', 'sh', '-c', 'echo $$ >"$0"; exec "$@"', pidFile, ...invocation.argv];
+    let isInterrupted = false;
     const typed = host.run(argv, { timeoutMs: commandTimeoutMs }).then((outcome): Typed => {
       const said = outcome.code === 0 ? '' : `: ${outcome.stderr.replace(/\s+/g, ' ').slice(0, 300)}`;
       this.#observer.note(`"${line}" exits with ${outcome.code}${said}`);
-      return { invocation, outcome, hadEffect: invocation.hasEffect?.() !== false };
+      const wasAlone = this.cards.length === 1 && this.forces === forces && !isInterrupted;
+      return { invocation, outcome, hadEffect: invocation.hasEffect?.() !== false, wasAlone };
     });
     this.commands.push(typed);
     this.#notice();
     if (interruption === undefined) return;
     const hasEnded = await Promise.race([typed.then(() => true), sleep(endsAfterMs, false)]);
     if (hasEnded && interruption !== 'power cut') return;
+    isInterrupted = true;
     this.#observer.note(`${interruption} on ${host.name}`);
     // The signal goes to the process group, as that of a terminal does. A frozen host would not answer.
     if (interruption !== 'power cut')

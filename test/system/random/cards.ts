@@ -12,7 +12,7 @@ interface Traits {
   readonly fits?: (plan: PairPlan) => boolean;
   /** The moves of a service, or losses of a host, that it may cause beyond those that the ledger counts. */
   readonly forces?: number;
-  /** Beside it, a service may wait for a command (docs/operate/recovery.md). */
+  /** While it lasts, a service may wait for a command (docs/operate/recovery.md). */
   readonly mayWait?: true;
 }
 
@@ -24,6 +24,8 @@ export interface Fault extends Traits {
   readonly repair?: Act;
   /** A round has only one such fault, because the test itself would wait for a hung disk. */
   readonly isOfDisk?: true;
+  /** The pair cannot know of it on a host that does not serve, so it says nothing about PROTECTED. */
+  readonly isHidden?: true;
   /** The hosts that it affects. While it lasts, they need not be able to serve. */
   readonly strikes?: 'host' | 'both';
   /** The time in which the pair should notice it. The judge adds that to the bound, and lets the fault last as long. */
@@ -176,7 +178,7 @@ const faults: Readonly<Record<string, Fault>> = {
     strikes: 'host',
     forces: 1,
   },
-  'failing-page': { ...flag(({ name }) => `broken-${name}`), strikes: 'host', noticeS: 30 },
+  'failing-page': { ...flag(({ name }) => `broken-${name}`), strikes: 'host', isHidden: true, noticeS: 30 },
   'failing-page-follows': { ...flag(() => 'broken'), strikes: 'both', noticeS: 110 },
   'slow-unit': {
     ...slowFlag,

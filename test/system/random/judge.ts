@@ -18,9 +18,11 @@ export interface Violation {
 }
 
 /** A takeover, with a fencing or the end of a lease and then a boot, at a deadtime of 5 s on a busy machine. */
-const boundMs: number = 70_000;
+const boundMs: number = 60_000;
 /** The deadtime has passed, and the pair has begun to act. */
 const reactionMs: number = 8000;
+/** A service that answers only for a moment has not returned. */
+const steadyMs: number = 1500;
 /** A monitor has run, or a request has failed often enough. */
 const statusLagMs: number = 30_000;
 /** A replica has been rebuilt, a hold has ended, and the readiness checks have run again. */
@@ -63,7 +65,7 @@ export class Judge {
     const { hosts } = this.#pair.site;
     const doubts = (): boolean => hosts.some((host) => this.#observer.claims.get(host)?.isProtected !== true);
     // A device that has gone away is noticed only by its next probe.
-    if (this.#actions.cards.some(({ mayWait }) => mayWait) || (await within(statusLagMs, doubts, 200))) return;
+    if (this.#actions.mayWait || this.#actions.hasHiddenFault || (await within(statusLagMs, doubts, 200))) return;
     const victim = hosts.find((host) => host.hasAddress(serviceAddress)) ?? hosts[0];
     this.#observer.note(`both hosts say PROTECTED, so ${victim.name} loses its power`);
     this.#actions.forces += 2;
@@ -74,11 +76,11 @@ export class Judge {
   }
 
   /** After the repair, the services and then the protection must return. Returns whether the pair can go on. */
-  async awaitRecovery(isAlone: boolean): Promise<boolean> {
+  async awaitRecovery(): Promise<boolean> {
     const { hosts } = this.#pair.site;
     for (const host of hosts) Object.assign(host, { hasCord: true });
     await this.#demand([...servicesOf(this.#pair.plan).keys()], performance.now());
-    await this.#judgeCommands(isAlone);
+    await this.#judgeCommands();
     const endMs = performance.now() + recoveryMs;
     // The daemons need a moment to notice the last command or repair.
     let healthySinceMs = performance.now();
@@ -122,15 +124,20 @@ export class Judge {
 
   /** Applies the rules that hold at every moment of the round. */
   judgeObservations(): void {
-    const { doubled, changes, falselyHealthyMs } = this.#observer;
+    const { doubled, falselyHealthyMs } = this.#observer;
     for (const part of doubled) this.#violate('twice', `${part} was on both hosts.`);
     if (falselyHealthyMs > statusLagMs)
       this.#violate(
         'status',
         `A status was healthy for ${Math.round(falselyHealthyMs / 1000)} s while clients failed.`,
       );
+    if (!this.violations.some(({ rule }) => rule === 'moves')) this.judgeMoves();
+  }
+
+  /** It also runs before the repair, because each command of the judge raises the limit. */
+  judgeMoves(): void {
     const limit = freeMoves + this.#actions.forces;
-    for (const [name, count] of changes)
+    for (const [name, count] of this.#observer.changes)
       if (count > limit)
         this.#violate('moves', `${name} moved or went down ${count} times, and the limit is ${limit}.`);
   }
@@ -151,14 +158,17 @@ export class Judge {
   }
 
   async #demand(services: readonly string[], sinceMs: number): Promise<void> {
-    const { cards, struck } = this.#actions;
+    const { struck } = this.#actions;
+    let failedMs = performance.now();
     const areServed = (): boolean => {
       if (this.#pair.witness !== undefined || this.#actions.disabled.size === 0) this.#switchOn();
-      return !services.some((name) => this.#observer.failingSinceMs.has(name));
+      if (services.some((name) => this.#observer.failingSinceMs.has(name))) failedMs = performance.now();
+      return performance.now() > failedMs + steadyMs;
     };
-    const mayWait = struck.size === 2 || cards.some((card) => card.mayWait);
+    const mayWait = struck.size === 2 || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.
-    if (await within(sinceMs + (mayWait ? statusLagMs : boundMs) - performance.now(), areServed, 200)) return;
+    const leftMs = sinceMs + (mayWait ? statusLagMs : boundMs) - performance.now();
+    if (await within(Math.max(0, leftMs) + 2 * steadyMs, areServed, 200)) return;
     if (!mayWait) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
     for (const endMs = performance.now() + boundMs; performance.now() < endMs;) {
       await this.#followStatus(() => true);
@@ -198,15 +208,16 @@ export class Judge {
     this.#actions.disabled.add(host);
   }
 
-  async #judgeCommands(isAlone: boolean): Promise<void> {
+  async #judgeCommands(): Promise<void> {
     this.#actions.disabled.clear();
     const timer = setInterval(() => this.#switchOn(), 1000);
-    for (const { invocation, outcome, hadEffect } of await Promise.all(this.#actions.commands)) {
+    for (const { invocation, outcome, hadEffect, wasAlone } of await Promise.all(this.#actions.commands)) {
       const [line, { code, stdout, stderr }] = [invocation.argv.join(' '), outcome];
       if (code === 124) this.#violate('command', `"${line}" does not end.`);
       else if (/\n\s+at .*:\d+:\d+/.test(stderr)) this.#violate('command', `"${line}" has crashed: ${stderr}`);
-      else if (isAlone && code !== 0) this.#violate('command', `"${line}" fails on a healthy pair: ${stdout}${stderr}`);
-      else if (isAlone && !hadEffect) this.#violate('command', `"${line}" exits with 0, but has no effect.`);
+      else if (wasAlone && code !== 0)
+        this.#violate('command', `"${line}" fails on a healthy pair: ${stdout}${stderr}`);
+      else if (wasAlone && !hadEffect) this.#violate('command', `"${line}" exits with 0, but has no effect.`);
       if (code === 0 && invocation.promise !== undefined) this.#pair.promises.set(...invocation.promise);
     }
     clearInterval(timer);

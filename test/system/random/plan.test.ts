@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { suites } from '../../suites.ts';
 import { cards } from './cards.ts';
 import { featureCards } from './pair.ts';
 import { drawPair, drawRound } from './plan.ts';
@@ -25,4 +26,17 @@ it('never splits a pair without protection, and never gives a round two faults o
       expect(names.filter((name) => name.includes('disk')).length).toBeLessThan(2);
       if (pair.protection === 'none') expect(names.join()).not.toMatch(/split|one-way|second-cable|freeze/);
     }
+});
+
+it('gives the gate every feature and protection, and the faults that only a long round shows', () => {
+  const [, first, , seeds, , count] = suites.find(({ name }) => name === 'random')!.args!.gate!.map(Number);
+  const pairs = Array.from({ length: seeds! }, (_, index) => [first! + index, drawPair(first! + index)] as const);
+  const lasting = pairs
+    .flatMap(([seed, pair]) => Array.from({ length: count! }, (_, index) => drawRound(seed, pair, index + 1).actions))
+    .flatMap((actions) => actions.flatMap(({ card, endsAfterMs }) => (endsAfterMs === undefined ? card : [])));
+  expect(new Set(pairs.flatMap(([, { features }]) => features))).toEqual(new Set(Object.keys(featureCards)));
+  expect(new Set(pairs.flatMap(([, { mode, protection }]) => [mode, protection])).size).toBe(6);
+  expect(lasting).toEqual(
+    expect.arrayContaining(['hung-disk', 'hung-disk-follows', 'failing-page-follows', 'slow-unit']),
+  );
 });

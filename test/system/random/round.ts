@@ -35,10 +35,10 @@ export async function playRound(
   async function play(): Promise<boolean> {
     await Promise.all(drawn.map((action) => actions.play(table[action.card]!, action, hosts[action.on])));
     await judge.awaitServices();
+    judge.judgeMoves();
     if (hasTrial) await judge.tryProtection();
     await actions.repair();
-    const isAlone = drawn.length === 1 && drawn[0]!.interruption === undefined && !hasTrial;
-    if (!(await judge.awaitRecovery(isAlone))) return false;
+    if (!(await judge.awaitRecovery())) return false;
     await judge.examine(constraints);
     return true;
   }
