@@ -202,7 +202,9 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       for (let second = 0; second < 2100; second += 5) {
         for (const node of nodeNames) probeOf(pair, node).kind = holders(pair) === node ? kind : undefined;
         if (kind === 'hungDisk') hang(pair, 'monitor', place);
-        for (const node of nodeNames) if (pair.services.get(node)?.hasEnded !== false) await pair.start(node);
+        // A host that booted before the takeover would start the service again itself.
+        for (const node of holders(pair) === '' ? [] : nodeNames)
+          if (pair.services.get(node)?.hasEnded !== false) await pair.start(node);
         await pair.pass(5000);
         if (holders(pair) === '' || holders(pair) === place) continue;
         pair.shared.faults.clear();
