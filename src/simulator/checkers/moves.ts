@@ -99,7 +99,12 @@ export class Moves implements Checker {
   }
 
   stepped(world: World, { machine, bootedUs }: Daemon, { event }: Partial<EngineEvent> = {}): void {
+    const hasRestarted = this.bootedUs[machine.index] !== bootedUs;
     this.bootedUs[machine.index] = bootedUs;
+    // The peer may decide on the last report of a sick host's former daemon, and take the restart for the reset.
+    if (hasRestarted && this.#sickUs[machine.index]! > world.nowUs - world.setup.deadtimeMs * 1000)
+      for (const service of this.services.filter(({ holder, departure }) => holder === machine.index && !departure))
+        service.possibly = counted(service.possibly, world.nowUs, world.nowUs + world.setup.deadtimeMs * 1000);
     if (event?.type !== 'command' && event?.type !== 'reconfigure') return;
     const command = event.type === 'command' ? event.command : undefined;
     if (command?.verb === 'cleanup') this.#cleanedUs = world.nowUs;
