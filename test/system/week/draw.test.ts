@@ -1,6 +1,6 @@
 /** Tests how the events of `npm test -- week` are drawn. */
 import { expect, it } from 'vitest';
-import { drawEvents, roundLength, shortWeek, witnessRoundLength } from './draw.ts';
+import { drawEvents, roundLength, witnessRoundLength } from './draw.ts';
 import {
   describeEvent,
   devices,
@@ -32,16 +32,6 @@ it.each([1, 2, 3])('has every main action and accident in the first round of see
     ...['pulled-cable', 'on the survivor', 'maintenance (cluster): split', 'ends early', 'failure: db'],
   ];
   expect(wanted.filter((words) => !text.includes(words))).toEqual([]);
-});
-
-it('has the main kinds of events in the short run', () => {
-  const text = draw(shortWeek.seed, shortWeek.events).map(describeEvent).join('\n');
-  const wanted = [
-    ...[/hang on the primary, device slow/, /loss: split/, /loss: power-cut/, /pulled-cable/, /with full-disk/],
-    ...[/action: (add|change)/, /action: (move|standby)/, /failure:/, /accident: (kill|stall)-daemon/],
-    ...[/\(cluster\): split/, /\): (stop|restart) on the primary/],
-  ];
-  expect(wanted.filter((pattern) => !pattern.test(text))).toEqual([]);
 });
 
 it('has every fault of the witness in the first round, but only if the pair has one', () => {

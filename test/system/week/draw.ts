@@ -94,9 +94,6 @@ const witnessDeck: readonly Card[] = [
 export const roundLength: number = deck.length;
 export const witnessRoundLength: number = witnessDeck.length;
 
-/** The run of `--short`. Its seed has the main kinds of events early. */
-export const shortWeek = { seed: 445, events: 16 } as const;
-
 /** A longer week of the same seed begins with the same events. */
 export function* drawEvents(seed: number, hasWitness = false): Generator<WeekEvent, never> {
   const random = createRandom(seed);

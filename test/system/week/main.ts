@@ -6,7 +6,7 @@ import { exitCode } from '../../support/results.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
 import { type WitnessKind, witnessKinds } from '../lab/witness/server.ts';
-import { drawEvents, roundLength, shortWeek, witnessRoundLength } from './draw.ts';
+import { drawEvents, roundLength, witnessRoundLength } from './draw.ts';
 import { describeEvent, type WeekEvent } from './events.ts';
 import { Pair } from './pair.ts';
 import { judgeStage, keepEvidence, lastIdleWindowMs, pattern, reportTo, reportVerdict, wholeNumber } from './run.ts';
@@ -34,7 +34,6 @@ const options = new Command('npm test -- week')
   .description('Applies operator actions and accidents to the installed package on two hosts with systemd. Needs root.')
   .option('--seed <number>', 'the seed from which the events are drawn', wholeNumber, 1)
   .option('--events <count>', 'how many events to run', wholeNumber, roundLength)
-  .addOption(new Option('--short', 'the short run of the whole test suite').implies({ ...shortWeek, trialEvery: 3 }))
   .addOption(
     new Option('--witness <kind>', 'give the pair a witness, and add its faults to the events')
       .choices(witnessKinds)
