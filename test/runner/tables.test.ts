@@ -58,9 +58,9 @@ it.each([
 });
 
 it('a named suite gets the arguments of a tier only if that tier is named too', () => {
-  const week = { kind: 'suite', name: 'week', args: ['--json'] } as const;
-  expect(planOf(suites, week)).toMatchObject({ tier: 'ci', jobs: [{ args: ['--json'] }] });
-  expect(planOf(suites, { ...week, tier: 'ci' })).toMatchObject({ jobs: [{ args: ['--short', '--json'] }] });
+  const web = { kind: 'suite', name: 'web', args: ['--json'] } as const;
+  expect(planOf(suites, web)).toMatchObject({ tier: 'ci', jobs: [{ args: ['--json'] }] });
+  expect(planOf(suites, { ...web, tier: 'ci' })).toMatchObject({ jobs: [{ args: ['--short', '--json'] }] });
 });
 
 it('the names of the npm scripts of release 1.0.0 select a suite or a benchmark', () => {
