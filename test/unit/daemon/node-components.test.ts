@@ -25,7 +25,7 @@ function wire(clock: { nowUs(): number }, host: object = anything) {
   const runDir = temporaryDirectory();
   const node = {
     ...{ options: { self: 'node1', peer: 'node2' }, groups: [], peer: { presence: 'up', lastHeardUs: 0 } },
-    ...{ crm: { failures: [] }, attributes: { own: new Map(), hidden: new Map(), peerHidden: new Map() } },
+    ...{ crm: { failures: [] }, fencing: {}, attributes: { own: new Map(), hidden: new Map(), peerHidden: new Map() } },
   };
   const transport = { peer: { deadtimeMs: 10_000 }, options: { timing: { keepaliveMs: 500 } } };
   const unused = ['live', 'log', 'network', 'networkWatch', 'writes', 'recorder', 'history'];
