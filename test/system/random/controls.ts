@@ -1,11 +1,18 @@
 /** Shows that the judge can fail. Each control breaks rules on purpose, behind the back of a working pair. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Host } from '../hosts/host.ts';
 import { serviceAddress } from '../tasks/pair.ts';
 import { pairbeat } from '../units/pair.ts';
-import type { Card } from './cards.ts';
+import { type Card, type Command, cards, type Invocation } from './cards.ts';
 import type { Rule } from './judge.ts';
+import type { RandomPair } from './pair.ts';
 
 export type Control = Card & { readonly breaks: readonly Rule[]; readonly hasTrial?: true };
+
+/** Exits with 0 in place of a command, and keeps the checks of its card. */
+async function pretend(card: string, host: Host, pair: RandomPair): Promise<Invocation> {
+  return { ...(await (cards[card] as Command).invoke(host, pair, 0)), argv: ['true'] };
+}
 
 export const controls: Readonly<Record<string, Control>> = {
   'second-address': {
@@ -23,8 +30,8 @@ export const controls: Readonly<Record<string, Control>> = {
       for (let count = 0; count < 4; count += 1) await pairbeat(host, 'move', serviceAddress).then(() => sleep(1000));
     },
   },
-  'false-exit-code': { breaks: ['command'], invoke: () => ({ argv: ['true'], hasEffect: () => false }) },
-  'lost-commit': { breaks: ['data'], invoke: () => ({ argv: ['true'], promise: ['a commit', () => false] }) },
+  'false-exit-code': { breaks: ['command'], invoke: (host, pair) => pretend('move', pair.site.peerOf(host), pair) },
+  'lost-commit': { breaks: ['data'], invoke: (host, pair) => pretend('commit', host, pair) },
   'blocked-clients': {
     breaks: ['outage', 'status'],
     begin: (host) =>
