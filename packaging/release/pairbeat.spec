@@ -13,8 +13,8 @@ Group: System Environment/Daemons
 Packager: Local build of Pairbeat <root@localhost>
 # The private libraries must not satisfy the dependencies of other packages.
 AutoReqProv: no
-Requires: %{pairbeat_requires}
-Recommends: iproute, iputils, logrotate, nftables, resource-agents, strace
+Requires: nftables, %{pairbeat_requires}
+Recommends: iproute, iputils, logrotate, resource-agents, strace
 Provides: bundled(nodejs) = %{pairbeat_node}
 Conflicts: heartbeat
 

@@ -191,7 +191,7 @@ function rpmWithIpv6(scene: Scene): Story {
   return {
     "rpm's database is told of Debian's libraries": async () => {
       const spec = join(site.shared, 'system.spec');
-      const provides = 'Provides: /bin/sh, glibc = 2.41, libgcc_s.so.1()(64bit), libstdc++.so.6()(64bit)';
+      const provides = 'Provides: /bin/sh, nftables, glibc = 2.41, libgcc_s.so.1()(64bit), libstdc++.so.6()(64bit)';
       const tags = 'Name: system\nVersion: 1\nRelease: 1\nSummary: Debian\nLicense: MIT\nBuildArch: noarch';
       writeFileSync(spec, `${tags}\n${provides}\n%description\n%files\n`);
       await must(['rpmbuild', '-bb', '--define', `_topdir ${site.shared}`, spec]);

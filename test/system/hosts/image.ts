@@ -1,7 +1,7 @@
 /** The disk image of the test hosts: Debian from debootstrap, and layers with more packages. Both are built once and cached. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cache, createOnce } from './cache.ts';
 import { script } from './commands.ts';
@@ -9,7 +9,7 @@ import { script } from './commands.ts';
 /** Debian 13 has its Node.js, for the tests' services and the packages of earlier releases. Debian 12 has none. */
 export type System = 'debian12' | 'debian13';
 
-const basePackages: readonly string[] = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'procps'];
+const basePackages: readonly string[] = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'procps', 'nftables'];
 const systems: Readonly<Record<System, { title: string; suite: string; included: readonly string[] }>> = {
   debian12: { title: 'Debian 12', suite: 'bookworm', included: basePackages },
   debian13: { title: 'Debian 13', suite: 'trixie', included: [...basePackages, 'nodejs'] },
@@ -24,14 +24,21 @@ export function hasBaseImage(system: System): boolean {
   return existsSync(join(baseImage(system), 'usr/lib/systemd/systemd'));
 }
 
+/** Returns the packages that the list has gained since the base image was built. A layer adds them. */
+export function missingPackages(base: string, system: System): string[] {
+  const lines = readFileSync(join(base, 'var/lib/dpkg/status'), 'utf8').split('\n');
+  return systems[system].included.filter((name) => !lines.includes(`Package: ${name}`));
+}
+
 /** Builds what is missing, and returns the folders of the image, the uppermost first. It needs the machine's network. */
-export function ensureImage(packages: readonly string[], system: System = 'debian13'): string[] {
+export function ensureImage(wanted: readonly string[], system: System = 'debian13'): string[] {
   const base = baseImage(system);
   if (!hasBaseImage(system)) {
     const { title, suite, included } = systems[system];
     const include = `--include=${included.join(',')}`;
     build(base, title, (folder) => ['debootstrap', '--variant=minbase', include, suite, folder, ...mirror()]);
   }
+  const packages = [...wanted, ...missingPackages(base, system).filter((name) => !wanted.includes(name))];
   if (packages.length === 0) return [base];
   const key = createHash('sha256').update([base, ...packages.toSorted()].join(' '));
   const layer = join(cache, `layer-${key.digest('hex').slice(0, 12)}`);

@@ -7,10 +7,11 @@ import type { Site } from './site.ts';
 export const podmanPackages: readonly string[] = ['podman', 'crun', 'podman-compose'];
 export const containerBase: string = 'localhost/debian';
 
-/** The image is as bare as Debian's slim one: without Node.js, `ip`, `ps` and systemctl. */
+/** The image is as bare as Debian's slim one: without Node.js, `ip`, `ps`, systemctl and nftables. */
 const leftOut: readonly string[] = [
+  '*/libnftables*',
   ...['./usr/share/*', './var/cache/*', './var/lib/apt', './dev/*', './usr/lib/systemd', '*/libnode*', '*/libicu*'],
-  ...['node', 'nodejs', 'ip', 'ps', 'systemctl'].map((name) => `./usr/*bin/${name}`),
+  ...['node', 'nodejs', 'ip', 'ps', 'systemctl', 'nft'].map((name) => `./usr/*bin/${name}`),
 ];
 
 /** Configures podman on both hosts, and imports `containerBase`. node2 can run every image of node1. */

@@ -156,7 +156,7 @@ function dnfStory(site: Site, host: Host, releases: ReleaseServer): Story {
     // The RPM database of a Debian host is empty, so one package stands for the base system.
     'the host has a base system': async () => {
       await host.must(['dpkg', '--purge', 'pairbeat']);
-      const provides = 'glibc = 2.41, /bin/sh, libstdc++.so.6()(64bit), libgcc_s.so.1()(64bit)';
+      const provides = 'glibc = 2.41, /bin/sh, nftables, libstdc++.so.6()(64bit), libgcc_s.so.1()(64bit)';
       const spec = `Name: base\nVersion: 1\nRelease: 1\nSummary: -\nLicense: MIT\nBuildArch: noarch\nProvides: ${provides}\n%description\n%files\n`;
       const top = join(site.shared, 'rpm');
       write(join(top, 'base.spec'), spec);

@@ -1,4 +1,17 @@
 ---
+- name: Install nftables, because rpm fetches no dependencies
+  when: __pairbeat_is_rpm
+  block:
+    - name: Look for nft
+      ansible.builtin.stat:
+        path: /usr/sbin/nft
+      register: pairbeat_nft
+
+    - name: Install nftables
+      ansible.builtin.package:
+        name: nftables
+      when: not pairbeat_nft.stat.exists
+
 - name: Prepare the installation
   check_mode: false
   diff: false
