@@ -128,6 +128,7 @@ fi
 if [ "$name" = crm_master ] && [ -z "$attribute" ]; then attribute=master-${OCF_RESOURCE_INSTANCE:-}; fi
 [ "$section" != crm_config ] || [ -z "$node$lifetime" ] || run_full "$@"
 # The full program checks values that have a fixed meaning: cluster options, standby, maintenance and promotion scores.
+[ "$name:$attribute:$task" != crm_attribute:standby:delete ] || run_full "$@"
 if [ "$task" = update ]; then
   case $name:$attribute in
     crm_attribute:standby | crm_attribute:maintenance) run_full "$@" ;;

@@ -68,7 +68,7 @@ export const readinessMessages = {
   'move-leaves-data': {
     what: '{node} cannot run {resource}: {text}.',
     advice:
-      'To go on anyway, give --force to "pairbeat" or "crm". Each unit with local data is then stopped until its group returns.',
+      'To go on anyway, give --force to "pairbeat", "crm" or the Pacemaker command, and twice to "crm_shadow". Each unit with local data is then stopped until its group returns.',
   },
   'readiness-unfinished': {
     what: 'The readiness checks have not finished on both nodes.',

@@ -3,9 +3,13 @@ import '../../compatibility/differential/virtual/mocks.ts';
 // The commands load these late, and virtual time would pass meanwhile.
 import '../../../src/admin/everyday/crm-mode.ts';
 import '../../../src/admin/local/echo-probe.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
+import { runCrmCommand } from '../../../src/cli/common/pacemaker/command.ts';
 import { runHandover } from '../../../src/cli/heartbeat/handover.ts';
+import { crmCommands } from '../../../src/cli/pacemaker/all-crm-commands.ts';
 import { success } from '../../../src/core/base/result.ts';
+import { exitCodes } from '../../../src/protocol/exit-codes.ts';
 import { unloggedItem } from '../../../src/protocol/readiness.ts';
 import type { StatusReport } from '../../../src/protocol/status.ts';
 import { differenceFinding } from '../../../src/readiness/compare/differences.ts';
@@ -13,6 +17,7 @@ import type { NodeName } from '../../compatibility/differential/story.ts';
 import { ask, cibOf } from '../../compatibility/differential/virtual/boundaries.ts';
 import { crm, pacemakerCommand, pairbeat, runOn } from '../../compatibility/differential/virtual/commands.ts';
 import { nodeNames } from '../../compatibility/differential/virtual/pair.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { get } from './columns.ts';
 import { modes, type Site, withSite } from './site.ts';
 import { promotable } from './situations.ts';
@@ -243,20 +248,58 @@ describe('a promotable clone', { timeout }, () => {
       expect(await output(site, 'crm -F node standby node1')).toMatch(/^done/);
     }));
 
+  const ban = '<rsc_location id="ban" rsc="dbs" node="node1" score="-INFINITY"/>';
+  const withUnloggedTable = (use: (site: Site) => Promise<void>): Promise<void> =>
+    withDatabase((site) => {
+      const findings = [differenceFinding('db', [`${unloggedItem} shop.public.cache`], {})];
+      for (const service of site.pair.services.values()) service.readiness = [{ node: 'node1', checked: [], findings }];
+      return use(site);
+    });
+  const runWith = ({ pair }: Site, variables: object, [name = '', ...argv]: readonly string[]) =>
+    runOn(pair, 'node1', (terminal) =>
+      runCrmCommand(name, crmCommands[name]!, argv, {
+        ...terminal,
+        environment: { ...terminal.environment, ...variables },
+      }),
+    );
+
+  async function expectOnlyForcedMove(site: Site, argv: readonly string[], variables = {}): Promise<void> {
+    const refused = await runWith(site, variables, argv);
+    await site.settle();
+    expect(refused).toMatchObject({ code: exitCodes.unsafe, error: expect.stringContaining('empty an unlogged') });
+    expect(site.nodesRunning('web')).toEqual(['node1']);
+    const { code, error } = await runWith(site, variables, [...argv, '--force']);
+    await site.settle();
+    expect([code, error.match(/would empty an unlogged table/g)?.length]).toEqual([0, 1]);
+    expect(site.nodesRunning('web')).not.toContain('node1');
+  }
+
   it.each([
     ['crm_standby', '-N', 'node1', '-v', 'on'],
     ['crm_standby', '-N', 'node1', '-v', 'on', '-l', 'reboot'],
     ['crm_attribute', '-N', 'node1', '-n', 'standby', '-v', 'on'],
-    ['cibadmin', '--create', '-X', '<rsc_location id="ban" rsc="dbs" node="node1" score="-INFINITY"/>'],
-    ['crm_resource', '--ban', '-r', 'dbs', '-N', 'node1', '--force'],
-  ] as const)('gets one warning of an unlogged table from %s %s %s, which succeeds', (command, ...words) =>
-    withDatabase(async (site) => {
-      const findings = [differenceFinding('db', [`${unloggedItem} shop.public.cache`], {})];
-      for (const service of site.pair.services.values()) service.readiness = [{ node: 'node1', checked: [], findings }];
+    ['cibadmin', '--create', '-X', ban],
+    ['crm_resource', '--ban', '-r', 'dbs', '-N', 'node1'],
+  ])('keeps an unlogged table from %s %s %s without --force', (...argv) =>
+    withUnloggedTable(async (site) => {
       const harmless = await pacemakerCommand(site.pair, 'node1', 'crm_attribute', '-N', 'node1', '-n', 'a', '-v', 'b');
       expect(harmless).toMatchObject({ code: 0, error: '' });
-      const { code, error } = await pacemakerCommand(site.pair, 'node1', command, ...words);
-      expect([code, error.match(/would empty an unlogged table/g)?.length]).toEqual([0, 1]);
+      await expectOnlyForcedMove(site, argv);
+    }),
+  );
+
+  it('keeps an unlogged table from the commit of a shadow without a second --force', () =>
+    withUnloggedTable(async (site) => {
+      const shadows = { CIB_shadow_dir: temporaryDirectory() };
+      await runWith(site, shadows, ['crm_shadow', '--batch', '--create', 'draft']);
+      const file = `${shadows.CIB_shadow_dir}/draft.xml`;
+      writeFileSync(file, readFileSync(file, 'utf8').replace('<constraints>', `$&${ban}`));
+      await expectOnlyForcedMove(site, ['crm_shadow', '--commit', 'draft', '--force'], shadows);
+    }));
+
+  it.each(['OCF_RESOURCE_INSTANCE', 'DRBD_RESOURCE'])('refuses no change of a program that has %s', (name) =>
+    withUnloggedTable(async (site) => {
+      expect(await runWith(site, { [name]: 'db' }, ['cibadmin', '--create', '-X', ban])).toMatchObject({ code: 0 });
     }),
   );
 

@@ -153,6 +153,7 @@ describe('a monitor of a stock agent', () => {
     'crm_attribute -l reboot -n a -G -v 1',
     'crm_attribute -t nodes -l reboot -n a -v 1',
     'crm_attribute -l reboot -n standby -v of',
+    'crm_attribute -l reboot -n standby -D',
     'crm_attribute -n stonith-enabled -v ture',
     'crm_master -l reboot -v high',
   ])('leaves "%s" to the full program, which checks it', async (line) => {

@@ -32,16 +32,16 @@ const requestOf = ({ name, options }: Call): CommitRequest => ({
   ...(options.has('force') && { force: true }),
 });
 
-/** Warns of the unsafe moves that a change would cause. With `refusesLoss`, it returns one that loses data instead. */
-export async function checkMoves(
-  call: Call,
-  tree: OpenTree,
-  after?: Cib,
-  refusesLoss = false,
-): Promise<Problem | undefined> {
+/** Agents and DRBD's fence handler react to faults, and cannot add `--force`. A command that always needs it needs a second one. */
+const acceptsLoss = ({ name, options, terminal: { environment } }: Call): boolean =>
+  Boolean(environment['OCF_RESOURCE_INSTANCE'] || environment['DRBD_RESOURCE']) ||
+  options.all('force').length > (name === 'crm_shadow' || options.has('delete-all') ? 1 : 0);
+
+/** Returns a move that the change would cause and that loses data, unless it is forced. It warns of other unsafe moves. */
+export async function checkMoves(call: Call, tree: OpenTree, after?: Cib): Promise<Problem | undefined> {
   if (!tree.source.isLive) return undefined;
   const moves = unsafeMovesBy(await readResources(call.runDir), tree.cib, after ?? cibFromTree(tree.root));
-  const losing = refusesLoss ? moves.find(losesData) : undefined;
+  const losing = acceptsLoss(call) ? undefined : moves.find(losesData);
   if (losing === undefined) for (const move of moves) call.warn(describe(move).what);
   return losing;
 }
@@ -53,7 +53,8 @@ export async function commitEditedTree(
   kind: ChangeKind = 'configuration',
   keeps: readonly string[] = [],
 ): Promise<number> {
-  await checkMoves(call, tree);
+  const losing = await checkMoves(call, tree);
+  if (losing !== undefined) return call.failWithProblem(losing);
   if (await wasInterrupted(call.terminal.interrupted))
     return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
   return reportCommit(
@@ -71,11 +72,10 @@ export async function commitEditedCib(
   after: Cib,
   kind: ChangeKind = 'configuration',
   keeps: readonly string[] = [],
-  refusesLoss = false,
 ): Promise<number> {
   const options = keeping(tree, keeps);
   if (isUnchanged(tree.cib, after) && options === undefined) return exitCodes.ok;
-  const losing = await checkMoves(call, tree, after, refusesLoss);
+  const losing = await checkMoves(call, tree, after);
   if (losing !== undefined) return call.failWithProblem(losing);
   if (await wasInterrupted(call.terminal.interrupted))
     return call.failWithProblem({ code: 'commit-interrupted', fields: {} });

@@ -172,7 +172,8 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
   // commit.
   if (tree.source.isLive && scope === 'status' && node !== undefined) {
     // Agents set their other attributes in every monitor, which must stay cheap.
-    if (name === 'standby' && applyAttributeChange(tree.root, changes[0]!)) await checkMoves(call, tree);
+    const losing = name === 'standby' && applyAttributeChange(tree.root, changes[0]!) && (await checkMoves(call, tree));
+    if (losing) return call.failWithProblem(losing);
     for (const attribute of names) {
       const done = await setTransientAttribute(call.runDir, node.uname, attribute, value);
       if (done.ok) continue;

@@ -44,6 +44,7 @@ const standbyOptions: OptionTable = [
   nodeOption,
   lifetimeOption,
   { long: 'id', short: 'i', value: 'ID', help: 'use only the pair with this XML ID' },
+  { long: 'force', help: 'confirm a move that loses data' },
   quietOption,
 ];
 

@@ -78,7 +78,7 @@ const optionTable: OptionTable = [
     onlyWith: ['list-options'],
     help: 'with --list-options: also list other names and options without effect',
   },
-  { long: 'force', help: 'turn fencing off even if it is the last protection of a volume' },
+  { long: 'force', help: 'confirm a move that loses data, or the end of the last protection of a volume' },
   { long: 'quiet', short: 'qQ', help: 'print only the value' },
 ];
 

@@ -47,7 +47,11 @@ export const crmShadow: CrmCommand = {
     { long: 'diff', short: 'd', ...action, help: 'print how the shadow in use differs; exits with 1 if it does' },
     { long: 'file', short: 'F', ...action, help: 'print the path of the shadow in use' },
     { long: 'edit', short: 'E', ...action, help: 'open the shadow in use with $EDITOR' },
-    { long: 'force', short: 'f', help: 'confirm a command that overwrites or deletes' },
+    {
+      long: 'force',
+      short: 'f',
+      help: 'confirm a command that overwrites or deletes; twice, also a move that loses data',
+    },
     { long: 'batch', short: 'b', help: 'print how to select the shadow, instead of starting a shell' },
     {
       long: 'all',

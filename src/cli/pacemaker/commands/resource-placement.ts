@@ -48,7 +48,7 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
   const ban =
     call.options.has('force') && formerNode !== undefined ? { ...request.value, node: formerNode } : undefined;
   const changed = ban === undefined ? moved : banResource(moved, ban);
-  const code = await commitMove(call, cluster, changed, [moveConstraintId(resource)]);
+  const code = await commitEditedCib(call, cluster.tree, changed, 'configuration', [moveConstraintId(resource)]);
   if (code !== exitCodes.ok) return code;
   // `isLive` means that the CIB comes from the running cluster, and not from a file.
   if (cluster.tree.source.isLive && !wouldBeActiveOn(changed, resource, node))
@@ -82,7 +82,7 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
   // As in Pacemaker, a move to the same node stays. The ban outweighs it for as long as it lasts.
   const id = banConstraintId(resource, node);
   const banned = withBan(removeById(cluster.tree.cib, id), ban, id);
-  const code = await commitMove(call, cluster, banned);
+  const code = await commitEditedCib(call, cluster.tree, banned);
   if (code !== exitCodes.ok) return code;
   printExpiry(call, ban.expiresAt);
   printBanWarning(call, ban);
@@ -110,11 +110,8 @@ export function runClearExpired(call: Call, cluster: ClusterView, resource?: str
   return commitRemoval(call, cluster, cib, removed);
 }
 
-const commitMove = (call: Call, { tree }: ClusterView, after: Cib, ids?: readonly string[]): Promise<number> =>
-  commitEditedCib(call, tree, after, 'configuration', ids, !call.options.has('force'));
-
 async function commitRemoval(call: Call, cluster: ClusterView, cib: Cib, removed: readonly string[]): Promise<number> {
-  const code = await commitMove(call, cluster, cib);
+  const code = await commitEditedCib(call, cluster.tree, cib);
   if (code === exitCodes.ok && !call.options.has('quiet'))
     for (const id of removed) call.print(`Removing constraint: ${id}`);
   return code;

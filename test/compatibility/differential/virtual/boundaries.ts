@@ -46,8 +46,11 @@ export function cibOf(runDir: string): CibSource {
 }
 
 /** Only a running planner serves a CIB here: the virtual disk cannot be read from outside. */
-export async function openCib({ directories }: { directories: { runDir: string } }): Promise<Result<CibSource>> {
-  const { runDir } = directories;
+export async function openCib(place: {
+  directories?: { runDir: string };
+  environment?: NodeJS.ProcessEnv;
+}): Promise<Result<CibSource>> {
+  const runDir = place.directories?.runDir ?? place.environment!['PAIRBEAT_RUN_DIR']!;
   if (endpoints.get(runDir)?.cib === undefined) return failure('daemon-not-running', { directory: runDir });
   return success(cibOf(runDir));
 }
