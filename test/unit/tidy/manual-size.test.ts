@@ -6,7 +6,7 @@ import { generatedPages } from '../../../packaging/manual/generated.ts';
 import { withDownload } from '../../../packaging/repository/pages.ts';
 import { projectRoot } from '../../support/project-root.ts';
 
-const wordsMax: number = 115_000;
+const wordsMax: number = 114_000;
 
 const pagesIn = (folder: string): string[] =>
   readdirSync(join(projectRoot, folder), { recursive: true, encoding: 'utf8' })
