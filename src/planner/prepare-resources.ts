@@ -164,9 +164,9 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   const within = id === primitive.id ? parents : [primitive.id, ...parents];
   const failureTimeoutMs = parseDurationMs(meta.get('failure-timeout')) || undefined;
   const skipsProbe = forbidsDiscovery(cluster, id, node.name);
-  const [movedTo] = [id, ...within].flatMap((name) => movesIn(cluster).get(name) ?? []);
+  const preferences = [id, ...within].flatMap((name) => preferencesIn(cluster).get(name) ?? []);
   const common = {
-    ...(movedTo === undefined ? {} : { movedTo }),
+    ...(preferences.length === 0 ? {} : { preferences }),
     agent: agentText(agent),
     call,
     ...(within.length === 0 ? {} : { within }),
@@ -205,14 +205,14 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   });
 }
 
-/** Maps each resource that `crm resource move` has moved to its node. */
-const movesIn = derived(({ locations }: ClusterState): ReadonlyMap<string, string> => {
-  const moves = locations.filter(({ id }) => id.startsWith('cli-prefer-'));
-  return new Map(
-    moves.flatMap(({ resource, scores }) =>
-      [...scores].filter(([, score]) => score === infinity).map(([node]) => [resource.id, node.name]),
-    ),
-  );
+/** A ban is left out: no wait delays it, and DRBD's fence handler writes one without an administrator. */
+const preferencesIn = derived(({ locations }: ClusterState): ReadonlyMap<string, readonly string[]> => {
+  const found = new Map<string, string[]>();
+  for (const { id, resource, scores } of locations)
+    for (const [node, score] of scores)
+      if (score !== 0 && score !== -infinity)
+        found.set(resource.id, [...(found.get(resource.id) ?? []), `${id} ${node.name} ${score}`]);
+  return found;
 });
 
 /**

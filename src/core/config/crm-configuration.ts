@@ -70,8 +70,8 @@ export interface CrmResource {
   readonly stopsBothCopies?: true;
   /** Present if `requires` is set to anything but `unfencing`, so that the resource does not wait for the unfencing. */
   readonly skipsUnfencing?: true;
-  /** The node that `crm resource move` has chosen for it, its group or its clone. */
-  readonly movedTo?: string;
+  /** One text for each score that a location gives a node for it, its group or its clone. */
+  readonly preferences?: readonly string[];
   /** The age at which a failure expires. If absent, a failure counts until a cleanup. */
   readonly failureTimeoutMs?: number;
 }

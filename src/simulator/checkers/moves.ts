@@ -43,7 +43,7 @@ interface Departure {
   /** Whether it leaves during its own pause, because another service may. */
   isForOther?: boolean;
   fencedUs?: number;
-  /** The holder's daemon. The peer cannot tell its restart from a reset, and counts a move. */
+  /** The holder's daemon. Its restart after the first stop counts as a move. */
   giver: Daemon | undefined;
   /** The daemon of the other host. The move may go uncounted if it ends. */
   readonly taker: Daemon | undefined;
@@ -99,19 +99,14 @@ export class Moves implements Checker {
   }
 
   stepped(world: World, { machine, bootedUs }: Daemon, { event }: Partial<EngineEvent> = {}): void {
-    const hasRestarted = this.bootedUs[machine.index] !== bootedUs;
     this.bootedUs[machine.index] = bootedUs;
-    // The peer may decide on the last report of a sick host's former daemon, and take the restart for the reset.
-    if (hasRestarted && this.#sickUs[machine.index]! > world.nowUs - world.setup.deadtimeMs * 1000)
-      for (const service of this.services.filter(({ holder, departure }) => holder === machine.index && !departure))
-        service.possibly = counted(service.possibly, world.nowUs, world.nowUs + world.setup.deadtimeMs * 1000);
     if (event?.type !== 'command' && event?.type !== 'reconfigure') return;
     const command = event.type === 'command' ? event.command : undefined;
     if (command?.verb === 'cleanup') this.#cleanedUs = world.nowUs;
     if (command?.verb === 'standby' || command?.verb === 'takeover') this.#orderedUs = world.nowUs;
     for (const [at, service] of this.services.entries()) {
       const keys = world.setup.services![at]!;
-      const { movedTo } = machine.files.cibFacts?.[keys[0]!] ?? {};
+      const movedTo = machine.files.cibFacts?.[keys[0]!]?.preferences?.[0];
       const isMoved = movedTo !== undefined && movedTo !== service.movedTo[machine.index];
       service.movedTo[machine.index] = movedTo;
       if (isMoved) this.#orderedUs = world.nowUs;

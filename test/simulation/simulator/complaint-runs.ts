@@ -162,7 +162,7 @@ const movedToIn = (version: number): string | undefined => nodeNames[(version % 
 
 function commitOf(version: number): Partial<Setup> {
   const movedTo = movedToIn(version);
-  const facts = { within: ['all'], ...(movedTo !== undefined && { movedTo }) };
+  const facts = { within: ['all'], ...(movedTo !== undefined && { preferences: [movedTo] }) };
   return { crmDigest: digestOf(version), cibFacts: { r0: facts, r1: facts } };
 }
 

@@ -52,6 +52,9 @@ export function noteOutlet(state: NodeState, device: string, power: FencePower):
   const { fencing } = state;
   if (!mayReportPower(state, device) || (power === 'unknown' && isWrongOutlet(state, device))) return;
   if (power === 'off') {
+    // A peer that returns within its deadtime has obeyed this reset, and nobody can have changed its outlet meanwhile.
+    const { proof } = fencing;
+    if (proof?.name === device && proof.action === 'reset' && state.peer.presence === 'up') return;
     fencing.reportedOffUs ??= new Map();
     if (!fencing.reportedOffUs.has(device)) fencing.reportedOffUs.set(device, state.nowUs);
     return;

@@ -6,10 +6,15 @@
 
 import { arm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
+import { awaitedAttribute } from '../../health/report.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
+import { dataSideOf } from '../groups/withheld.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { lacksReply } from '../ping/service-network.ts';
+import { placementsIn } from '../recovery/placement.ts';
+import { sides } from '../recovery/recovery-state.ts';
+import { serviceOf } from '../recovery/services.ts';
 import { isPeerInStandby } from '../standby-state.ts';
 import { isOwnerOf, type NodeState } from '../state.ts';
 import { isPeerAwaitingUnfencing } from '../storage-access.ts';
@@ -54,6 +59,19 @@ export function settleChecks(state: NodeState): void {
       state.effects.push({ type: 'log', level: 'warning', message: { code: 'check-gives', fields } });
     }
   } else if (returning.length > 0 && mayFailBack(state)) give(state, 'failback', returning);
+}
+
+/**
+ * A host that was sick may boot before the peer has taken its group over. Returns `offer` while its hold lasts, and
+ * `wait` until the peer's attributes show whether it has one.
+ */
+export function holdAfterBoot(state: NodeState, group: GroupState): 'offer' | 'wait' | undefined {
+  if (state.recovery === undefined || group.ranUntilUs !== undefined || !isOwnerOf(state, group)) return undefined;
+  if (!canMove(state, group) || isPeerInStandby(state) || dataSideOf(state, group) === 'self') return undefined;
+  if (state.attributes.peer.has(awaitedAttribute)) return 'wait';
+  const [service, placementOf] = [serviceOf(state, group.key), placementsIn(state)];
+  const [here, there] = sides.map((side) => service && placementOf?.(service, side));
+  return here?.kind === 'hold' && here.source === 'host' && there === undefined ? 'offer' : undefined;
 }
 
 /** Returns false if the peer could not run the group, or if a lost carrier or ipfail would send it straight back. */

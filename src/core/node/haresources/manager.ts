@@ -26,7 +26,7 @@ import { isStepFull } from '../pace.ts';
 import { isInStandby, isPeerInStandby } from '../standby-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { settleCarrier } from './carrier.ts';
-import { settleChecks } from './checks.ts';
+import { holdAfterBoot, settleChecks } from './checks.ts';
 import { noteFetched } from './failback.ts';
 import { recordFailback } from './failback-due.ts';
 import { askStandby, settleFailback, settleHandover } from './handover.ts';
@@ -72,9 +72,9 @@ export const haresources: Manager = {
     if (isInStandby(state)) return settleInStandby(state, group);
     if (group.ownership !== 'stopped') return;
     const permit = permitStart(startFactsFor(state, group));
-    if (!permit.ok && permit.problem.code === 'start-refused-withheld' && needsStandingOffer(state, group))
-      sendToGroup(state, group, { type: 'offer' });
-    if (!permit.ok) return;
+    if ((permit.ok || permit.problem.code === 'start-refused-withheld') && needsStandingOffer(state, group))
+      return sendToGroup(state, group, { type: 'offer' });
+    if (!permit.ok || holdAfterBoot(state, group) === 'wait') return;
     // The peer may have given the group up without a handshake (`rescue`).
     if (isHandingOver(state) && !isInHandover(state, group.key)) noteFetched(state, [group.key]);
     // A step, the handling of one event, does a bounded amount of work. Further starts follow in the next.

@@ -14,6 +14,7 @@ import { isInStandby, isPeerInStandby } from '../standby-state.ts';
 import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { isReady } from './carrier.ts';
+import { holdAfterBoot } from './checks.ts';
 import { askStandby } from './handover.ts';
 import { answerTakeover } from './takeover.ts';
 
@@ -54,7 +55,9 @@ export function settleInStandby(state: NodeState, group: GroupState): void {
  */
 export function needsStandingOffer(state: NodeState, group: GroupState): boolean {
   const needsPeer =
-    isInStandby(state) || (dataSideOf(state, group) === 'peer' && startableResources(state, group).length === 0);
+    isInStandby(state) ||
+    holdAfterBoot(state, group) === 'offer' ||
+    (dataSideOf(state, group) === 'peer' && startableResources(state, group).length === 0);
   if (!needsPeer || isPeerInStandby(state) || !isReady(state) || isInHandover(state, group.key)) return false;
   if (group.wanted === undefined || group.isNew === true || !isListSettled(group)) return false;
   return peerStatementOf(state, group)?.ownership === 'stopped';

@@ -220,10 +220,18 @@ export const isInTransit = (state: NodeState, { side, order }: Case): boolean =>
 const isPeerGone = ({ peer }: NodeState, order: Case['order']): boolean =>
   peer.presence !== 'up' || peer.generation !== order?.peerGeneration;
 
+/** The reports of the peer's new daemon show whether its host was reset, or still runs the services. */
+function awaitsPeerReport(state: NodeState, { side, order }: Case): boolean {
+  const { peer } = state;
+  if (side !== 'peer' || peer.presence !== 'up' || peer.generation === order?.peerGeneration) return false;
+  return !peer.fresh || [...(order?.pending.keys() ?? [])].some((key) => ownershipOn(state, side, key) === 'unknown');
+}
+
 /** A complaint may end before the move that it has caused has begun, and that move still counts. */
 function isOrderKept(state: NodeState, one: Case, isOpen: boolean): boolean {
   const { order, source, reason } = one;
-  if (order === undefined || isPeerGone(state, order)) return false;
+  if (order === undefined) return false;
+  if (isPeerGone(state, order)) return awaitsPeerReport(state, one);
   if (source === 'host' && (isOpen || state.fencing.fencesSickPeer)) return true;
   if (order.pending.size === 0) return false;
   if (state.nowUs < (one.fencingUntilUs ?? 0)) return true;
@@ -237,7 +245,7 @@ function isOrderKept(state: NodeState, one: Case, isOpen: boolean): boolean {
 function countArrivals(state: NodeState, one: Case): void {
   const { nowUs, peer, options } = state;
   const { side, source, cause, order } = one;
-  if (order === undefined) return;
+  if (order === undefined || awaitsPeerReport(state, one)) return;
   const isLost = isPeerGone(state, order);
   order.mayFence ||= !isLost && isInTransit(state, one);
   for (const [key, pending] of order.pending) {
@@ -247,7 +255,8 @@ function countArrivals(state: NodeState, one: Case): void {
     const count = Math.min(pending.count, countOf(state, service.ledgerKey));
     order.pending.set(key, { ...pending, count });
     const hasArrived = !holdsAny(state, side, service.keys) && holdsAny(state, otherSide(side), service.keys);
-    if (isLost ? side !== 'peer' || !order.mayFence : !hasArrived) continue;
+    const hasStayed = pending.ran.length > 0 && pending.ran.every((one) => ownershipOn(state, side, one) === 'running');
+    if (isLost ? side !== 'peer' || !order.mayFence || hasStayed : !hasArrived) continue;
     order.pending.delete(key);
     if (countOf(state, service.ledgerKey) > count) continue;
     const generation = side === 'self' ? state.generation : peer.generation;

@@ -126,12 +126,12 @@ export function endWaits(state: NodeState, keys: readonly string[]): void {
     if (isHeld || entryOf(state, key) !== undefined) writeEntry(state, key, { count: 0, lastUs: state.nowUs });
 }
 
-/** Only a new `crm resource move` does so, because a forgotten one would undo every rescue. */
+/** Only a new location does so, because a forgotten one would undo every rescue. */
 export function endWaitsForMoves(state: NodeState, former: NodeOptions): void {
   if ((state.recovery === undefined && !awaitsDoubtedDevice(state)) || former.awaitsCib === true) return;
   const isNew = (key: string): boolean => {
-    const { movedTo } = crmResource(state.options.crm, key) ?? {};
-    return movedTo !== undefined && movedTo !== crmResource(former.crm, key)?.movedTo;
+    const [now, before] = [state.options, former].map(({ crm }) => crmResource(crm, key)?.preferences);
+    return now?.some((one) => !before?.includes(one)) === true;
   };
   endWaits(
     state,

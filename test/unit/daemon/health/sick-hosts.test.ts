@@ -383,6 +383,16 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       }));
 
   if (mode === 'crm')
+    it('ends the hold for a new location with a finite score', () =>
+      withPair('device', async (pair) => {
+        await endure(pair, 'node1', 'failedDisk', 25);
+        expect(await endure(pair, 'node1', undefined, 20)).toBe(moved);
+        await crm(pair, 'node1', ['configure', 'location', 'back', 'web', '900000:', 'node1']);
+        await pair.pass(3000);
+        expect(holders(pair)).toBe('node1');
+      }));
+
+  if (mode === 'crm')
     it.each([
       ['hungDisk', 'runs on node2, fenced: node1'],
       ['failedDisk', 'runs on node1,node2, fenced: '],
