@@ -502,7 +502,7 @@ export class NodeComponents {
       unitGuard: this.units?.report(),
       isWitnessOpen: this.witness.isOpen,
       requests: this.requests.setting.current(),
-      lastFailover: recorder.lastFailover(nowUs),
+      lastFailover: this.#parts.history.lastFailover(recorder.lastFailover(nowUs)),
       counters: { ...this.#lifeCycle.control()?.counters(), kernelDropped: network.dropped?.() ?? 0 },
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
       supervision: {

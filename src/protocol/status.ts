@@ -94,7 +94,7 @@ export interface StatusReport {
   readonly configurationDifference?: ConfigurationDifferenceReport;
   readonly alarms: readonly { readonly code: string; readonly text: string; readonly ageMs: number }[];
   readonly counters: Readonly<Record<string, number>>;
-  /** The phases of the last failover that this node saw, in milliseconds (detect, decide, start, announce, total). */
+  /** The phases of the pair's last failover, in milliseconds (detect, decide, start, announce, total). */
   readonly lastFailover?: FailoverReport;
   /** The last `pairbeat drill` on either node. */
   readonly lastDrill?: DrillReport;

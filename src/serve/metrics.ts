@@ -86,7 +86,7 @@ function pairbeatFamilies(status: StatusReport | undefined, scrapeSeconds: numbe
       : [
           {
             name: 'pairbeat_last_failover_seconds',
-            help: 'Duration of the last takeover that this node observed.',
+            help: 'Duration of the last takeover in the pair.',
             rows: [[{}, lastFailover.totalMs / 1000] as Row],
           },
         ]),

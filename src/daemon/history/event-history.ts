@@ -16,6 +16,7 @@ import { byTime, type HistoryEvent } from '../../core/journal/history/event.ts';
 import { Folding } from '../../core/journal/history/folding.ts';
 import type { StepSink } from '../../core/journal/recording/step-writer.ts';
 import { isStep } from '../../core/journal/records.ts';
+import type { FailoverReport } from '../../core/journal/waterfall.ts';
 import type { NodeEffect } from '../../core/node/effects.ts';
 import { historyCapability, historyMessageType } from '../../core/transport/codec/history-message.ts';
 import { type HistoryPage, readHistoryPage } from '../../io/journal/history-files.ts';
@@ -151,6 +152,18 @@ export class EventHistory {
   latest(count: number): HistoryEvent[] {
     while (this.#queue.length > 0) this.#storeSome();
     return [...this.#own.recent(), ...this.#copies.recent()].sort(byTime).slice(-count);
+  }
+
+  /** Returns the pair's last failover. The recorder, which has measured `own`, misses those during an absence of this node. */
+  lastFailover(own: FailoverReport | undefined): FailoverReport | undefined {
+    const { atMs = 0, failover } =
+      [...this.#own.recent(), ...this.#copies.recent()]
+        .filter(({ failover }) => failover?.kind !== 'start' && failover?.groups.length)
+        .sort(byTime)
+        .at(-1) ?? {};
+    const agoMs = Date.now() - atMs;
+    if (failover === undefined || agoMs < 0) return own;
+    return own && own.kind !== 'start' && own.agoMs <= agoMs + failover.totalMs ? own : { ...failover, agoMs };
   }
 
   /** Changes whenever an event of either node is stored. */

@@ -15,7 +15,7 @@ export function historyPorts(
   const recorder = createFlightRecorder({ self: engine.node.options.self, engine, sink, describeLine });
   engine.observer = recorder.observer;
   return {
-    lastFailover: recorder.lastFailover,
+    lastFailover: (nowUs) => history.lastFailover(recorder.lastFailover(nowUs)),
     journal: afterSteps(recorder, () => {
       afterStep();
       history.afterStep();
