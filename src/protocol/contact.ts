@@ -11,6 +11,11 @@ export function contactCauseOf({ cluster }: StatusReport): ContactCause | undefi
   return found && { code: found.code, text: found.text, advice: found.advice };
 }
 
+/** Returns whether this obstacle to a failover is an absent peer that one of the shown reasons reports already. */
+export const repeatsAbsence = ({ code }: ContactCause, shown: readonly ContactCause[]): boolean =>
+  /^protection-peer-(left|silent|never-seen|deaf)$/.test(code) &&
+  shown.some((other) => /^condition-peer-(?!trouble)/.test(other.code));
+
 /** Splits a list that is too long to show. The diagnosis is always shown, because it explains the other reasons. */
 export function shownAndHidden<Reason extends ContactCause>(
   reasons: readonly Reason[],

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { VerdictReason } from '../../protocol/cluster-model.ts';
-import { shownAndHidden } from '../../protocol/contact.ts';
+import { repeatsAbsence, shownAndHidden } from '../../protocol/contact.ts';
 import { modelOf } from '../../protocol/model-of-status.ts';
 import { type RehearsalView, rehearsalViewOf } from '../../protocol/rehearsal-view.ts';
 import type { StatusReport } from '../../protocol/status.ts';
@@ -19,7 +19,7 @@ export function VerdictPanel({ live }: { readonly live: LiveView }): JSX.Element
   const isCurrent = !live.isStale && problem === undefined;
   const reasons = status !== undefined && isCurrent ? modelOf(status).verdict.reasons : [];
   const [shown, hidden] = shownAndHidden(
-    reasons.filter(({ followsFrom }) => !followsFrom),
+    reasons.filter((one) => !one.followsFrom && !repeatsAbsence(one, reasons)),
     reasonsShown,
   );
   const title = `${text} ${status?.node ?? ''} – Pairbeat`;

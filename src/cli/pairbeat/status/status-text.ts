@@ -9,7 +9,7 @@
 import { durationText } from '../../../core/base/duration-text.ts';
 import { groupsText } from '../../../core/config/crm-configuration.ts';
 import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
-import { shownAndHidden } from '../../../protocol/contact.ts';
+import { repeatsAbsence, shownAndHidden } from '../../../protocol/contact.ts';
 import { rehearsalViewOf } from '../../../protocol/rehearsal-view.ts';
 import type { NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -90,9 +90,7 @@ function protectionText(terminal: Terminal, { protection, cluster, fencingGaps }
   const blockers = cluster?.verdict.reasons.filter(({ blocksFailover }) => blocksFailover) ?? [];
   const reasons = blockers.length > 0 ? blockers : [{ text: protection.reason, advice: protection.advice }];
   // A line above has reported the absent peer, unless other failures have taken its place.
-  const isRepeated =
-    /^protection-peer-(left|silent|never-seen|deaf)$/.test(blockers[0]?.code ?? '') &&
-    cluster?.verdict.reasons.slice(0, conditionsShown).some(({ code }) => /^condition-peer-(?!trouble)/.test(code));
+  const isRepeated = blockers[0] && repeatsAbsence(blockers[0], cluster!.verdict.reasons.slice(0, conditionsShown));
   const lines = reasons
     .slice(isRepeated ? 1 : 0, conditionsShown)
     .map(({ text, advice }) => wrap(text, terminal.columns, '  ') + wrap(advice, terminal.columns, '     ', '  -> '));

@@ -21,3 +21,18 @@ it('shows on the web page when each host last passed, unless the page is outdate
   expect(page(false)).toContain('Last passed rehearsal: node1 never, node2 5 min ago');
   expect(page(true)).not.toContain('rehearsal');
 });
+
+it.each([
+  ['left', 'left'],
+  ['dead', 'silent'],
+  ['never', 'never-seen'],
+  ['deaf', 'deaf'],
+])('names an absent peer once on the web page: %s', async (condition, protection) => {
+  const { VerdictPanel } = await import(panel);
+  const reasons = [`condition-peer-${condition}`, `protection-peer-${protection}`].map((code) => ({
+    ...{ state: 'degraded', code, text: 'node2 is absent.', advice: '' },
+  }));
+  const status = { ...healthy, cluster: { verdict: { state: 'degraded', canFailOver: false, reasons } } };
+  const page = textOf(VerdictPanel({ live: { isStale: false, receivedMs: 0, view: { nowMs: 0, own: { status } } } }));
+  expect(page.match(/is absent/g)).toHaveLength(1);
+});
