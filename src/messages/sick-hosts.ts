@@ -12,6 +12,7 @@ export const moveObstacles = {
   'survival-node-maintenance': inMaintenance,
   'survival-no-carrier': 'has no carrier for it',
   'protection-start-failed': 'has failed to run it',
+  'move-lacks-data': 'lacks its data',
 } as const;
 
 export const sickHostMessages = {
@@ -61,6 +62,11 @@ export const sickHostMessages = {
     what: '"{group}" stays on {node}, because {other} {obstacle}[: {reason}][. It is restarted in {restartMinutes} min].',
     advice: 'Repair it on {node}. It moves by itself once {other} can serve it, which "pairbeat readiness" tests.',
     values: { obstacle: { absent: 'is not online', unfit: 'could not serve it any better', ...moveObstacles } },
+  },
+  'move-lacks-data': {
+    what: 'Only {node} has the current data in {reason}.',
+    advice:
+      'Repair it on {node}. To let it move, replicate that folder with "pairbeat add volume", or copy it with "pairbeat add files".',
   },
   'wait-cannot-stop': {
     what: '"{group}" stays on {node}, because no stop would work there, and {other} cannot fence that host.',

@@ -26,7 +26,7 @@ import { alternativesOf, type ListedResource, modelNodes, modelResources } from 
 import { followsFromSickness, sickHostProblem, sicknessBlockers, sicknessOn } from './model-sickness.ts';
 import { withDataBlockers, withheldOutages, withRecord } from './model-withheld.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
-import { knownFault, recoveryProblems, withWaits } from './recovery-report.ts';
+import { failedPeerChecks, knownFault, recoveryProblems, withWaits } from './recovery-report.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
 import type { Troubles } from './trouble-watch.ts';
 
@@ -103,7 +103,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ),
     ...[...earlier, ...uncheckedOf(listed)].map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.witness?.warnings ?? []).map((problem) => reasonOf('degraded', problem)),
-    ...[...split, ...alarms, ...unclearMonitors(node)]
+    ...[...split, ...alarms, ...failedPeerChecks(node), ...unclearMonitors(node)]
       .filter((alarm) => !followsFromSickness(node, self, alarm))
       .map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
     // The word of the protection shows only one state, and a blocker takes its place.
@@ -115,7 +115,11 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
   const obstaclesToMove = (keys: readonly string[], from: string): (Problem | undefined)[] =>
     [...lossesOf({ node, outline, outlook, troubles, takeoverObstacles: new Map() }, listed)]
       .filter(([{ key }]) => keys.map(instanceOf).includes(key))
-      .map(([, ofResource]) => ofResource.find(({ lost }) => lost === from)?.obstacle);
+      .map(([{ data }, ofResource]) =>
+        data?.node === from
+          ? { code: 'move-lacks-data', fields: { node: from, reason: data.folder } }
+          : ofResource.find(({ lost }) => lost === from)?.obstacle,
+      );
   const reasons = limitedReasons(
     withWaits(node, inputs.nowUs, mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]), obstaclesToMove),
   );
@@ -192,12 +196,9 @@ function withFittingAdvice({ code, fields }: Problem, { engine, nodes }: ModelIn
 function nodeTroubles({ engine, troubles }: ModelInputs, found: readonly VerdictReason[]): VerdictReason[] {
   const { self, peer } = engine.node.options;
   const { own = [], peer: theirs = [] } = troubles ?? {};
-  // A check that fails on the peer is news even if one fails here too.
   const isNew = ({ state, code, text }: NodeTrouble): boolean =>
-    code === 'check-failed'
-      ? !found.some((reason) => reason.text.startsWith(text.slice(0, text.indexOf(':') + 1) || text))
-      : ['files-not-applied', 'files-invalid'].includes(code) ||
-        !found.some((reason) => reason.text === text || (reason.code === code && reason.state === state));
+    ['files-not-applied', 'files-invalid'].includes(code) ||
+    !found.some((reason) => reason.text === text || (reason.code === code && reason.state === state));
   const reasonFor = (node: string, trouble: NodeTrouble): VerdictReason =>
     reasonOf(trouble.state, {
       code: trouble.blocks === undefined ? 'condition-peer-trouble' : 'survival-node-trouble',
@@ -324,7 +325,7 @@ function mostSeriousFirst(reasons: readonly VerdictReason[]): VerdictReason[] {
 
 function reasonOf(state: VerdictReason['state'], problem: Problem): VerdictReason {
   const { what, advice } = describe(problem);
-  const { subject, resource, group = '' } = problem.fields;
-  const about = String(subject || resource || instanceOf(String(group)));
+  const { subject, resource, group = '', check, node } = problem.fields;
+  const about = String(subject || resource || (check ? `${check} on ${node}` : instanceOf(String(group))));
   return { state, code: problem.code, ...(about && { subject: about }), text: what, advice };
 }

@@ -79,14 +79,12 @@ function fencingOf(node: NodeState, side: Side): string {
 }
 
 /** Returns whether the reason reports the trouble of this case. */
-function reports(
-  node: NodeState,
-  { source, cause, moving }: Case,
-  { state, code, subject, text }: VerdictReason,
-): boolean {
+function reports(node: NodeState, { side, source, moving }: Case, { state, code, subject }: VerdictReason): boolean {
   if (source === 'host') return code === 'host-sick';
-  if (source === 'check') return text.includes(cause.replace(/^the | \(.*/gs, ''));
-  const names = (serviceOf(node, moving[0]!)?.keys ?? []).flatMap((key) => [
+  const service = serviceOf(node, moving[0]!)!;
+  if (source === 'check')
+    return subject === `${standingOf(checksOn(node, side), service, true).troubled[0]?.[0]} on ${node.options[side]}`;
+  const names = service.keys.flatMap((key) => [
     instanceOf(key),
     ...(findGroup(node, key)?.configuration.resources.map(({ written }) => written) ?? []),
   ]);
@@ -151,6 +149,12 @@ export const recoveryProblems = (node: NodeState): Problem[] =>
     const service = serviceWith(node, key);
     return left && service ? [leftProblem(service, left)] : [];
   });
+
+/** The checks of this node have alarms. */
+export const failedPeerChecks = (node: NodeState): Problem[] =>
+  [...(checksOn(node, 'peer')?.checks ?? [])].flatMap(([check, { state, reason: cause }]) =>
+    state !== 'unknown' && cause ? { code: 'check-failed', fields: { check, node: node.options.peer, cause } } : [],
+  );
 
 /** The codes of `knownFault`. The node still starts the resource, so they must not keep a rescue from it. */
 export const knownFaultCodes: readonly (string | undefined)[] = ['recovery-left', 'check-failed'];
