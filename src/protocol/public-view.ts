@@ -18,8 +18,8 @@ const withheld = 'for root and the group haclient only';
 /** Matches the sentence about a failing check. Its output follows the name of the node. */
 const checkOutput = /(\bcheck [\w.-]+ fails on [\w.-]+)(?:: | \().*/s;
 
-/** Matches the URL in the cause of a move, which may contain a token. */
-const requestUrl = /(\bthe request) \w+:\S+/g;
+/** Matches the path and the query of a URL, such as that of a request, which may contain a token. */
+const urlPath = /(\bhttps?:\/\/[^\s/?]+[/?])\S+/gi;
 
 /** Matches the sentence about an undelivered alert, which goes on with the recipient and its answer. */
 const alertRecipient = /(\balert of \S+ was not delivered): .*/s;
@@ -103,7 +103,7 @@ function publicModel(status: StatusReport): Pick<StatusReport, 'cluster' | 'cond
     return typeof rest === 'string'
       ? rest
           .replace(checkOutput, '$1')
-          .replace(requestUrl, '$1')
+          .replace(urlPath, '$1...')
           .replace(findingDetails, `$1 (details ${withheld}).`)
           .replace(alertRecipient, '$1.')
       : rest;
@@ -127,9 +127,10 @@ export function timelineFor({ isOperator }: Reader, complete: TimelineReport): T
   return { ...report, entries, failovers: report.failovers.map(publicFailover) };
 }
 
+/** Only the cause of a sick host quotes no output and no URL. */
 function publicFailover(failover: FailoverReport): FailoverReport {
-  const cause = failover.cause?.replace(checkOutput, '$1').replace(requestUrl, '$1');
-  return cause === undefined ? failover : { ...failover, cause };
+  const { cause, source = 'service', from } = failover;
+  return cause === undefined || source === 'host' ? failover : { ...failover, cause: `a ${source} failed on ${from}` };
 }
 
 /** Hides a resource's arguments, except for addresses and systemd units, which every user can see anyway. */

@@ -29,8 +29,9 @@ export const findingsAttribute = (instance: string): string => `${attributePrefi
 /** The daemon sets it while a unit runs, but has not answered its request since its recent start. */
 export const startingAttribute = (instance: string): string => `pairbeat-starting-${instance}`;
 
-/** The finding of a unit's request begins with `prefix`, and appears once the request has failed for `afterMs`. */
-export const requestOutage = { prefix: 'The request', afterMs: 9000 } as const;
+/** The daemon sets it beside the finding of a unit's request, which appears once that has failed for `requestOutageMs`. */
+export const unansweredAttribute = (instance: string): string => `pairbeat-unanswered-${instance}`;
+export const requestOutageMs = 9000;
 
 export const isFindingsAttribute = (name: string): boolean => name.startsWith(attributePrefix);
 

@@ -23,6 +23,7 @@
 import type { Microseconds } from '../base/types.ts';
 import type { FailoverRecord, Move, Trouble } from '../node/milestones.ts';
 import { decodeOwnership } from '../node/ownership/state-letters.ts';
+import type { Case } from '../node/recovery/recovery-state.ts';
 import type { JournalRecord } from './records.ts';
 
 export interface FailoverReport {
@@ -35,8 +36,10 @@ export interface FailoverReport {
   readonly from: string;
   /** What was wrong in a `failure`, as a clause. Earlier releases lack it. */
   readonly cause?: string;
+  /** The kind of complaint behind `cause`. A failed operation has none. */
+  readonly source?: Case['source'];
   readonly agoMs: number;
-  /** The groups that have started on this node. */
+  /** The groups that have started on the node that has measured the failover. */
   readonly groups: readonly string[];
   /** On the giving node, the groups that have gone to the peer. Earlier releases lack it. */
   readonly released?: readonly string[];
@@ -60,7 +63,7 @@ export interface Episode {
   /** The time from which the phases are measured. */
   readonly zeroUs: Microseconds;
   readonly silentUs?: Microseconds;
-  readonly trouble?: Trouble;
+  readonly trouble?: Trouble & Pick<FailoverReport, 'source'>;
   /** When a group last began to start or to run on its new node. The giving node knows no more of the starts. */
   readonly arrivedUs?: Microseconds;
   readonly fence?: { readonly startedUs: Microseconds; readonly finishedUs: Microseconds };
@@ -306,6 +309,7 @@ function report(episode: Episode, nowUs: Microseconds): FailoverReport {
     kind: episode.kind,
     from: episode.from,
     ...(episode.trouble && { cause: episode.trouble.cause }),
+    ...(episode.trouble?.source && { source: episode.trouble.source }),
     agoMs: Math.round((nowUs - ends.announce) / 1000),
     groups: [...new Set(starts.map(({ group }) => group))].filter((group) => !failed.has(group)),
     ...(episode.moves && episode.from === episode.self && { released: episode.moves.map(({ group }) => group) }),

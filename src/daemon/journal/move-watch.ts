@@ -4,11 +4,17 @@
  */
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { findingsAttribute, requestOutage } from '../../core/findings/report.ts';
+import {
+  findingsAttribute,
+  requestOutageMs,
+  startingAttribute,
+  unansweredAttribute,
+} from '../../core/findings/report.ts';
 import { sicknessOf } from '../../core/health/report.ts';
+import type { Episode } from '../../core/journal/waterfall.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
-import type { Move, Trouble } from '../../core/node/milestones.ts';
+import type { Move } from '../../core/node/milestones.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { hiddenOn } from '../../core/node/recovery/complaint.ts';
 import { type Case, otherSide, type Side, sides } from '../../core/node/recovery/recovery-state.ts';
@@ -24,12 +30,16 @@ interface Place {
   outageUs?: Microseconds | undefined;
   /** Since when the group has run without a sign of an outage. */
   wellUs?: Microseconds | undefined;
-  trouble?: Trouble | undefined;
+  trouble?: Episode['trouble'];
+  /** The beginning of the trouble that has moved the group here, until it has served. */
+  formerUs?: Microseconds | undefined;
+  /** When a start on the other node has ended without success. */
+  failedUs?: Microseconds | undefined;
   /** The state of the group on the other node in the last step. */
   there?: string;
 }
 
-const findingUs = requestOutage.afterMs * usPerMs;
+const findingUs = requestOutageMs * usPerMs;
 
 export class MoveWatch {
   readonly #places = new WeakMap<GroupState, Place>();
@@ -50,12 +60,15 @@ export class MoveWatch {
     const moves: Move[] = [];
     for (const group of state.groups) {
       if (group.isShared) continue;
-      const place = this.#places.get(group);
+      const known = this.#places.get(group);
+      const place = known && (returning(state, group, known) ?? known);
       if (place !== undefined) {
+        this.#places.set(group, place);
         this.#follow(state, group, place);
         const { side, leftUs, releasedUs, trouble } = place;
         const there = ownershipOn(state, otherSide(side), group.key);
         const hasAdvanced = there !== place.there && (there === 'starting' || there === 'running');
+        if (place.there === 'starting') place.failedUs = nowUs;
         place.there = there;
         if (leftUs === undefined || releasedUs === undefined) continue;
         if (hasAdvanced)
@@ -73,7 +86,7 @@ export class MoveWatch {
           this.#places.delete(group);
       }
       const side = sides.find((one) => ownershipOn(state, one, group.key) === 'running');
-      if (side !== undefined) this.#places.set(group, { side });
+      if (side !== undefined) this.#places.set(group, { side, formerUs: place?.trouble?.sinceUs });
     }
     return moves;
   }
@@ -82,7 +95,7 @@ export class MoveWatch {
     const { nowUs, options, recovery } = state;
     const { side } = place;
     const ownership = ownershipOn(state, side, group.key);
-    if (ownership === 'running') place.leftUs = place.releasedUs = undefined;
+    if (ownership === 'running') place.leftUs = place.releasedUs = place.failedUs = undefined;
     else place.leftUs ??= nowUs;
     if (place.releasedUs !== undefined) return;
     if (!isHeld(ownership)) place.releasedUs = nowUs;
@@ -90,12 +103,19 @@ export class MoveWatch {
     const concerns = (one: Case): boolean =>
       one.side === side && (one.source === 'host' || one.moving.includes(first!));
     const cases = first === undefined ? [] : [...recovery!.cases.values()].filter(concerns);
-    const outage = outageOf(state, side, group);
-    const isOfRequest = outage?.startsWith(`outage: ${requestOutage.prefix} `);
+    const has = (attributeOf: (instance: string) => string, start = ''): boolean =>
+      group.configuration.resources.some((one) =>
+        hiddenOn(state, side)
+          .get(attributeOf(instanceOf(reportingNameOf(one))))
+          ?.startsWith(start),
+      );
+    // The most serious finding comes first.
+    const hasOutage = has(findingsAttribute, 'outage');
     // A restart or a probe withdraws the finding for a moment, but a new outage is not reported this soon.
-    if (nowUs - (place.wellUs ?? nowUs) >= findingUs) place.outageUs = undefined;
-    if (outage !== undefined) place.outageUs ??= nowUs - (isOfRequest ? findingUs : 0);
-    place.wellUs = ownership === 'running' && outage === undefined ? (place.wellUs ?? nowUs) : undefined;
+    if (nowUs - (place.wellUs ?? nowUs) >= findingUs) place.outageUs = place.formerUs = undefined;
+    if (hasOutage) place.outageUs ??= place.formerUs ?? nowUs - (has(unansweredAttribute) ? findingUs : 0);
+    const isWell = ownership === 'running' && !hasOutage && !has(startingAttribute);
+    place.wellUs = isWell ? (place.wellUs ?? nowUs) : undefined;
     const hasFailed = ownership === 'startFailed' || hasPresentFailure(state, side, group.key);
     // A restart by the arbiter counts as a failure, which may move the group too.
     const acted = cases.find(({ order }) => order) ?? cases.find(({ restartedUs }) => hasFailed && restartedUs);
@@ -104,7 +124,7 @@ export class MoveWatch {
       Math.min(nowUs, ...[...earlier, ...times].filter((us) => us !== undefined));
     if (acted !== undefined) {
       const sinceUs = since(acted.sinceUs, acted.source === 'host' ? this.#symptomUs[side] : undefined);
-      place.trouble = { cause: acted.cause, sinceUs, noticedUs: acted.order?.atUs ?? nowUs };
+      place.trouble = { cause: acted.cause, source: acted.source, sinceUs, noticedUs: acted.order?.atUs ?? nowUs };
     } else if (hasFailed)
       place.trouble ??= {
         cause: `${instanceOf(group.key)} failed on ${options[side]}`,
@@ -115,12 +135,12 @@ export class MoveWatch {
   }
 }
 
-function outageOf(state: NodeState, side: Side, { configuration }: GroupState): string | undefined {
-  const hidden = hiddenOn(state, side);
-  // The most serious finding comes first.
-  return configuration.resources
-    .map((one) => hidden.get(findingsAttribute(instanceOf(reportingNameOf(one)))))
-    .find((findings) => findings?.startsWith('outage'));
+/** A group that starts on its former node after a failed move makes a second move within the same outage. */
+function returning(state: NodeState, { key }: GroupState, { side, failedUs, trouble }: Place): Place | undefined {
+  if (failedUs === undefined || trouble === undefined || ownershipOn(state, side, key) !== 'starting') return undefined;
+  const cause = `${instanceOf(key)} did not start on ${state.options[otherSide(side)]}`;
+  const failure = { cause, sinceUs: trouble.sinceUs, noticedUs: failedUs };
+  return { side: otherSide(side), leftUs: failedUs, releasedUs: failedUs, trouble: failure };
 }
 
 function hasPresentFailure({ crm, peer }: NodeState, side: Side, key: string): boolean {

@@ -1,5 +1,10 @@
 /** Connects the watches of the requests to the node. An outage becomes a finding, and a lasting one a complaint. */
-import { findingsAttribute, formatFindings, requestOutage, startingAttribute } from '../../core/findings/report.ts';
+import {
+  findingsAttribute,
+  formatFindings,
+  startingAttribute,
+  unansweredAttribute,
+} from '../../core/findings/report.ts';
 import { complaintAttribute, sicknessOf } from '../../core/health/report.ts';
 import { type AddressedRequest, addressed, isLoopback, type UnitRequest } from '../../core/network/client-request.ts';
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
@@ -56,7 +61,9 @@ export class RequestMonitor {
       const [request, name] = [presentRequest(node, watched), reportingNameOf(service.resource)];
       if (request === undefined) watch.rest(holdsAny(node, 'peer', [service.group.key]));
       else delaysMs.push(watch.serve(request));
-      attributes.set(findingsAttribute(name), request && this.#finding(watched, request));
+      const finding = request && this.#finding(watched, request);
+      attributes.set(unansweredAttribute(name), finding && 'true');
+      attributes.set(findingsAttribute(name), finding);
       attributes.set(startingAttribute(name), watch.isStarting ? 'true' : undefined);
       const { complaint } = watch;
       const cause = `the request ${request?.url} fails: ${complaint?.cause}`;
@@ -92,7 +99,7 @@ export class RequestMonitor {
 
   #finding(watched: Watched, { url }: AddressedRequest): string | undefined {
     const cause = watched.watch.isStarting ? undefined : watched.watch.failingFor();
-    const outage = cause && `${requestOutage.prefix} ${url} fails: ${cause}`;
+    const outage = cause && `The request ${url} fails: ${cause}`;
     const fields = { unit: watched.request.unit, url, cause: cause ?? '' };
     const isUnanswered = watched.outage !== undefined && !watched.watch.hasPassed;
     const known = outage ?? (isUnanswered ? '' : undefined);

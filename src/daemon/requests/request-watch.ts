@@ -1,5 +1,5 @@
 /** Sends one unit's request while the unit runs here, and complains when it has failed for too long. */
-import { requestOutage } from '../../core/findings/report.ts';
+import { requestOutageMs as outageMs } from '../../core/findings/report.ts';
 import type { ServiceComplaint } from '../../core/health/report.ts';
 import type { AddressedRequest, RequestFailure } from '../../core/network/client-request.ts';
 import { noAnswer } from '../../io/requests/send.ts';
@@ -30,7 +30,6 @@ interface Wait {
 
 export const requestIntervalMs: number = 5000;
 export const troubleIntervalMs: number = 1000;
-const outageMs = requestOutage.afterMs;
 const patienceMs = { running: 15_000, restarted: 8000, starting: 120_000 } as const;
 /** A busy service gets this many times as long, because only time distinguishes load from an endless loop. */
 const busyFactor = 12;

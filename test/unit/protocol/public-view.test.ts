@@ -30,10 +30,19 @@ test('other users see placement and failures, but no resource arguments or agent
   expect(seen.alarms).toMatchObject([{ code: 'start-failed', text: 'mysql did not start' }]);
 });
 
-test('other users see that a request has caused a move, but not its URL', () => {
-  const cause = `on node1, the request http://192.0.2.1/?token=${secret} fails: the HTTP status is 500`;
-  const seen = statusFor({ isOperator: false }, { ...status, lastFailover: { cause } as never });
-  expect(seen.lastFailover?.cause).toBe('on node1, the request fails: the HTTP status is 500');
+test.each([
+  ['check', 'a check failed on node1'],
+  ['service', 'a service failed on node1'],
+  [undefined, 'a service failed on node1'],
+])('other users see only the source of a move, whatever the words of its cause: %s', (source, shown) => {
+  const lastFailover = { from: 'node1', source, cause: secret } as never;
+  expect(statusFor({ isOperator: false }, { ...status, lastFailover }).lastFailover?.cause).toBe(shown);
+});
+
+test.each(['The request', 'It has moved, because the request'])('other users see no path of a URL: %s', (words) => {
+  const reason = `${words} http://192.0.2.1:80/?token=${secret} fails: the HTTP status is 500.`;
+  const seen = statusFor({ isOperator: false }, { ...healthy, protection: { ...healthy.protection, reason } });
+  expect(seen.protection.reason).toBe(`${words} http://192.0.2.1:80/... fails: the HTTP status is 500.`);
 });
 
 test('operators see everything but secrets', () => {

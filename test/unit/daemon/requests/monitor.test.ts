@@ -1,6 +1,6 @@
 /** What the monitor of the requests publishes about a unit that does not answer, in simulated time. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { findingsAttribute, startingAttribute } from '../../../../src/core/findings/report.ts';
+import { findingsAttribute, startingAttribute, unansweredAttribute } from '../../../../src/core/findings/report.ts';
 import { complaintAttribute, sicknessAttribute } from '../../../../src/core/health/report.ts';
 import { createRecovery } from '../../../../src/core/node/recovery/recovery-state.ts';
 import { RequestMonitor } from '../../../../src/daemon/requests/monitor.ts';
@@ -61,7 +61,7 @@ function silentUnit(isHeld = false, reason = 'unconfirmed') {
     start();
     Object.assign(groups[0]!, { ownership: 'running' });
   };
-  return { after, complaint, start, leaveAndReturn, logged, node };
+  return { after, complaint, start, leaveAndReturn, logged, node, published };
 }
 
 it('publishes a start instead of an outage, until the start is no longer recent', async () => {
@@ -70,6 +70,14 @@ it('publishes a start instead of an outage, until the start is no longer recent'
   start();
   expect(await after(100)).toEqual(['true', undefined]);
   expect(await after(25)).toEqual([undefined, expect.stringMatching(/^outage: .*no answer/)]);
+});
+
+it('marks an outage as that of a request, for the timeline', async () => {
+  const { after, published } = silentUnit();
+  await after(5);
+  expect(published.get(unansweredAttribute('systemd::shop'))).toBeUndefined();
+  await after(7);
+  expect(published.get(unansweredAttribute('systemd::shop'))).toBe('true');
 });
 
 it('publishes an outage of a unit that it has not seen start, with the clients as its cause', async () => {

@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Terminal } from '../../../../src/cli/common/terminal.ts';
 import { timelineText } from '../../../../src/cli/pairbeat/journal/timeline-text.ts';
-import { findingsAttribute } from '../../../../src/core/findings/report.ts';
+import { findingsAttribute, startingAttribute, unansweredAttribute } from '../../../../src/core/findings/report.ts';
 import { complaintAttribute, type Symptom } from '../../../../src/core/health/report.ts';
+import { formatRecord, recordAttribute } from '../../../../src/core/node/attributes/unit-records.ts';
 import { reportingNameOf } from '../../../../src/core/node/groups/replication-reports.ts';
 import { replicationAttribute } from '../../../../src/core/replication/report.ts';
 import { statusFor } from '../../../../src/protocol/public-view.ts';
@@ -35,7 +36,8 @@ function set(pair: VirtualPair, node: Name, name: string, value: string, isHidde
 /** The request of `web` has failed for 9 s, and 6 s later that is a complaint. */
 async function failRequest(pair: VirtualPair, restart: string, node: Name = 'node1'): Promise<void> {
   const name = reportingNameOf(pair.services.get(node)!.node!.groups[0]!.configuration.resources[0]!);
-  set(pair, node, findingsAttribute(name), 'outage: The request fails');
+  set(pair, node, unansweredAttribute(name), 'true');
+  set(pair, node, findingsAttribute(name), 'outage: A request fails');
   await pair.pass(6000);
   set(pair, node, complaintAttribute(name), JSON.stringify({ cause: 'the request fails', restart }));
 }
@@ -44,13 +46,17 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
   const group = mode === 'crm' ? 'web' : 'OCF::Recorder::web';
   const symptoms: Partial<Record<Name, Symptom['kind']>> = {};
 
-  function withPair(protection: 'device' | 'watchdog' | 'none', use: (pair: VirtualPair) => Promise<void>) {
+  function withPair(
+    protection: 'device' | 'watchdog' | 'none',
+    use: (pair: VirtualPair) => Promise<void>,
+    isUnit = false,
+  ) {
     const lines = ['keepalive 1', 'deadtime 5', 'initdead 10', ...(mode === 'crm' ? ['crm respawn'] : [])];
     if (protection === 'device' && mode !== 'crm') lines.push('stonith_host * fence_strip delay=0');
     if (protection === 'watchdog') lines.push('watchdog /dev/watchdog');
     const texts = {
       timing: lines.join('\n'),
-      haresources: mode === 'crm' ? '' : 'node1 OCF::Recorder::web\n',
+      haresources: mode === 'crm' ? '' : `node1 ${isUnit ? 'systemd::web' : group}\n`,
       autoFailback: 'off',
       pairbeatConf:
         protection === 'watchdog' ? 'witness etcd https://127.0.0.9:2379 name=shop\n' : 'monitor_interval 5\n',
@@ -70,7 +76,7 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
         const file = join(pair.machines.node1.runDir, 'start.crm');
         const device = 'primitive pdu stonith:fence_strip params pcmk_host_list="node1 node2"';
         const fencing = protection === 'device' ? device : `property stonith-enabled=${protection === 'watchdog'}`;
-        const web = 'primitive web ocf:test:Recorder op monitor interval=5s meta migration-threshold=3';
+        const web = `primitive web ${isUnit ? 'systemd:web' : 'ocf:test:Recorder'} op monitor interval=5s meta migration-threshold=3`;
         writeFileSync(file, `${fencing}\n${web} resource-stickiness=1000\nlocation home web 500: node1\n`);
         await crm(pair, 'node1', ['-F', 'configure', 'load', 'update', file]);
       }
@@ -81,7 +87,7 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
   }
 
   function check(pair: VirtualPair, node: Name, state: 'passing' | 'failing', weight = 0): void {
-    for (const [name, value] of Object.entries(published({ groups: [group], state, weight })))
+    for (const [name, value] of Object.entries(published({ groups: [group, 'systemd::web'], state, weight })))
       set(pair, node, name, value, false);
   }
 
@@ -168,6 +174,37 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
         await pair.pass(3000);
         await expectWait(pair, 'request fails', 'no-better-host', /because node2 may not run it: .*crm resource clear/);
       }));
+
+  it('names the local data that keeps a service with a failing check where it is', () =>
+    withPair(
+      'none',
+      async (pair) => {
+        const data = { uuid: pair.services.get('node1')!.node!.options.uuid, node: 'node1', folder: '/srv/shop' };
+        set(pair, 'node1', recordAttribute('web.service'), formatRecord({ serial: 1, data }));
+        await pair.pass(3000);
+        await faults['check-failed'](pair);
+        await pair.pass(30_000);
+        expect(pair.machines.node2.running.size).toBe(0);
+        const advice =
+          /stays on node1, because node2 lacks its data: \/srv\/shop\. Repair it on node1\..*"pairbeat add volume"/;
+        await expectWait(pair, 'check web fails on node1', 'no-better-host', advice);
+      },
+      true,
+    ));
+
+  it('gives each failing check the same code and subject on both nodes', () =>
+    withPair('none', async (pair) => {
+      for (const node of nodeNames) check(pair, node, 'failing');
+      await pair.pass(8000);
+      for (const node of nodeNames) {
+        const { reasons } = (await statusOn(pair, node)).cluster!.verdict;
+        const checks = reasons.filter(({ text }) => text.includes('check web'));
+        expect(checks.map(({ code, subject, wait }) => [code, subject, wait?.reason]).sort()).toEqual([
+          ['check-failed', 'web on node1', 'no-better-host'],
+          ['check-failed', 'web on node2', undefined],
+        ]);
+      }
+    }));
 
   it('names a stopped peer once', () =>
     withPair('none', async (pair) => {
@@ -302,6 +339,86 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     }),
   );
 
+  it('shows the last failover also on the fenced node once it is back, until the next one', () =>
+    withPair('device', async (pair) => {
+      symptoms.node1 = 'hungDisk';
+      await pair.pass(60_000);
+      delete symptoms.node1;
+      await pair.start('node1');
+      await pair.pass(20_000);
+      const { agoMs, ...failover } = (await statusOn(pair, 'node2')).lastFailover!;
+      expect((await statusOn(pair, 'node1')).lastFailover).toEqual({ ...failover, agoMs: expect.closeTo(agoMs, -3) });
+      expect(await textOn(pair, 'node1')).toMatch(/Last failover .* taken over from node1 .* it has hungDisk/);
+      pair.cutPower('node2');
+      await pair.within(60_000, () => isBack(pair));
+      expect((await statusOn(pair, 'node1')).lastFailover).toMatchObject({ kind: 'crash', from: 'node2' });
+    }));
+
+  it('shows a later failover of the peer on a node that has missed it without a restart', () =>
+    withPair('none', async (pair) => {
+      await pairbeat(pair, 'node2', 'move', 'node2', '--force');
+      await pair.pass(10_000);
+      for (const device of ['eth0', 'eth1']) pair.cutDevices.add(device);
+      await pair.pass(15_000);
+      const taken = (await statusOn(pair, 'node1')).lastFailover!;
+      pair.cutDevices.clear();
+      await pair.pass(15_000);
+      expect((await statusOn(pair, 'node2')).lastFailover).toMatchObject({ kind: 'crash', totalMs: taken.totalMs });
+    }));
+
+  /** Returns when the outage of each node's last failover began, in seconds after `sinceMs`. */
+  async function beginnings(pair: VirtualPair, from: Name, sinceMs: number): Promise<number[]> {
+    const found: number[] = [];
+    for (const node of nodeNames) {
+      const failover = (await statusOn(pair, node)).lastFailover!;
+      expect(failover.from).toBe(from);
+      found.push(Math.trunc((Date.now() - failover.agoMs - failover.totalMs - sinceMs) / 1000) + 0);
+    }
+    return found;
+  }
+
+  it.each([
+    ['from its beginning if no request has passed between two moves', true],
+    ['anew if the service has served between two moves', false],
+  ])('counts an outage %s', (_, isUnanswered) =>
+    withPair('none', async (pair) => {
+      const firstMs = Date.now() - 9000;
+      await failRequest(pair, 'never');
+      await pair.within(10_000, () => pair.machines.node2.running.size > 0);
+      const name = reportingNameOf(pair.services.get('node1')!.node!.groups[0]!.configuration.resources[0]!);
+      if (isUnanswered) set(pair, 'node2', startingAttribute(name), 'true');
+      await pair.pass(30_000);
+      const secondMs = Date.now() - 9000;
+      await failRequest(pair, 'never', 'node2');
+      await pair.pass(10_000);
+      expect(await beginnings(pair, 'node2', isUnanswered ? firstMs : secondMs)).toEqual([0, 0]);
+    }),
+  );
+
+  it('counts an outage from its beginning if the service returns after a failed start', () =>
+    withPair('none', async (pair) => {
+      pair.fail('node2', 'web', 'start');
+      const sinceMs = Date.now() - 9000;
+      await failRequest(pair, 'never');
+      await pair.pass(10_000);
+      expect(isBack(pair)).toBe(true);
+      expect(await textOn(pair, 'node1')).toContain('web did not start on node2');
+      expect(await beginnings(pair, 'node2', sinceMs)).toEqual([0, 0]);
+    }));
+
+  it('lists no move for a restart in place, although a planned move has failed before', () =>
+    withPair('none', async (pair) => {
+      pair.fail('node2', 'web', 'start');
+      await pairbeat(pair, 'node1', 'move', 'node2', '--force');
+      await pair.pass(20_000);
+      const sinceMs = Date.now();
+      await failRequest(pair, 'now');
+      await pair.pass(10_000);
+      const events = eventsOn(pair, 'node1').filter(({ atMs }) => atMs > sinceMs);
+      expect(events.some(({ code }) => code.endsWith('resource-failed'))).toBe(true);
+      expect(events.filter(({ failover }) => failover)).toEqual([]);
+    }));
+
   it('lists the events of a move in the order of their decisions, although log lines are deferred', () =>
     withPair('none', async (pair) => {
       const sinceMs = Date.now();
@@ -344,6 +461,7 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
         await expectFailover(pair, node, sinceMs, 'the check web fails on node1 (exit code 1)');
       const open = statusFor({ isOperator: false }, await statusOn(pair, 'node2'));
       expect(JSON.stringify(open)).not.toContain('exit code 1');
+      expect(open.lastFailover).toMatchObject({ source: 'check', cause: 'a check failed on node1' });
     }));
 
   it('lists the move after repeated failures of a monitor, from the last failure', () =>
