@@ -2,7 +2,9 @@
  * Simulation runs with sick hosts, failing services and failing checks, in both modes. The pauses between moves last
  * for minutes, so these pairs have long keepalives and few other faults.
  */
+import { hash } from 'node:crypto';
 import { mapNonEmpty } from '../../../src/core/base/non-empty.ts';
+import type { CrmPlan, CrmQuestion } from '../../../src/core/node/crm-plan.ts';
 import type { PlanService } from '../../../src/planner/plan-service.ts';
 import type { Fault } from '../../../src/simulator/faults/fault.ts';
 import { type FaultName, faultKinds } from '../../../src/simulator/faults/kinds.ts';
@@ -171,21 +173,31 @@ function crmFiles(seed: number): Partial<Setup> {
   return { ...filesOf(scene), services, crm: true, ...commitOf(9) };
 }
 
+/** These scenes do not depend on the time, and most questions recur in other seeds. */
+const answers = new Map<string, CrmPlan>();
+const answersMax = 10_000;
+
 export function runComplaints(plan: Plan, options: RunOptions = {}): Outcome {
   if (plan.setup.crm !== true) return runPlan(plan, options);
   const { scene } = sceneOf(plan.seed);
   const advisers = new Map<string | undefined, PlanService>();
+  function answer(question: CrmQuestion, nowS: number): CrmPlan {
+    const node = scene.resources.startsWith('<group')
+      ? movedToIn(Number(question.configuration.slice(0, 16)))
+      : undefined;
+    const move =
+      node === undefined ? '' : `<rsc_location id="cli-prefer-all" rsc="all" node="${node}" score="INFINITY"/>`;
+    const adviser = advisers.get(node) ?? adviserFor({ ...scene, constraints: scene.constraints + move }, plan);
+    advisers.set(node, adviser);
+    return adviser.answer(question, nowS);
+  }
+  const pair = hash('sha1', JSON.stringify([scene, plan.setup.fencing !== undefined]));
+  if (answers.size > answersMax) answers.clear();
   return runPlan(plan, {
     ...options,
     planner(question, nowS) {
-      const node = scene.resources.startsWith('<group')
-        ? movedToIn(Number(question.configuration.slice(0, 16)))
-        : undefined;
-      const move =
-        node === undefined ? '' : `<rsc_location id="cli-prefer-all" rsc="all" node="${node}" score="INFINITY"/>`;
-      const adviser = advisers.get(node) ?? adviserFor({ ...scene, constraints: scene.constraints + move }, plan);
-      advisers.set(node, adviser);
-      return adviser.answer(question, nowS);
+      const key = pair + JSON.stringify({ ...question, id: 0 });
+      return { ...answers.getOrInsertComputed(key, () => answer(question, nowS)), id: question.id };
     },
   });
 }
