@@ -1,5 +1,6 @@
 /** What both kinds of test host offer: those in namespaces (host.ts), and those with their own kernels (kernels/host.ts). */
 import type { EventEmitter } from 'node:events';
+import type { StatusReport } from '../../../src/protocol/status.ts';
 import type { Outcome, RunOptions } from './commands.ts';
 import type { Network } from './network.ts';
 import type { PowerStrip } from './power-strip.ts';
@@ -23,6 +24,9 @@ export interface AnyHost extends EventEmitter {
   read(file: string): string | Promise<string>;
   /** Writes and syncs a file. */
   write(file: string, text: string, mode?: number): void | Promise<void>;
+  hasAddress(ipv4: string): boolean | Promise<boolean>;
+  /** Returns the daemon's status, if the daemon answers. */
+  status(): Promise<StatusReport | undefined>;
 }
 
 export interface AnySite {
@@ -33,4 +37,5 @@ export interface AnySite {
   share(file: string): string;
   /** Installs a package on both hosts, by default the tested one. */
   install(file?: string): Promise<void>;
+  keepLogs(folder: string, more?: readonly string[]): void;
 }

@@ -4,6 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import * as fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { ask } from '../../../src/client/connection.ts';
+import type { StatusReport } from '../../../src/protocol/status.ts';
 import { type Outcome, outputOf, type RunOptions, run, script, within } from './commands.ts';
 import { Disk, syncPath } from './disk.ts';
 import { addressOf, type Network } from './network.ts';
@@ -179,6 +181,11 @@ export class Host extends EventEmitter {
 
   hasAddress(ipv4: string): boolean {
     return this.procNet('fib_trie').includes(`-- ${ipv4}\n`);
+  }
+
+  async status(): Promise<StatusReport | undefined> {
+    const status = await ask(this.path('/run/heartbeat'), 'status', {});
+    return status.ok ? status.value : undefined;
   }
 
   /** The processes of a systemd service. */

@@ -1,12 +1,12 @@
 /** Carries out the actions of a round, and repairs the faults. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { AnyHost } from '../hosts/any-host.ts';
 import type { Outcome } from '../hosts/commands.ts';
-import type { Host } from '../hosts/host.ts';
-import { serviceAddress } from '../tasks/pair.ts';
+import { Host } from '../hosts/host.ts';
 import { reboot } from '../tasks/services/shop.ts';
 import { type Card, type Command, type Fault, type Invocation, isFault } from './cards.ts';
 import type { Observer } from './observer.ts';
-import type { RandomPair } from './pair.ts';
+import { type RandomPair, serves } from './pair.ts';
 import type { Action } from './plan.ts';
 
 export interface Typed {
@@ -23,8 +23,8 @@ const commandTimeoutMs: number = 480_000;
 export class Actions {
   readonly cards: Card[] = [];
   /** The hosts that a fault has affected, and those that it still affects. */
-  readonly struck = new Set<Host>();
-  readonly disabled = new Set<Host>();
+  readonly struck = new Set<AnyHost>();
+  readonly disabled = new Set<AnyHost>();
   readonly commands: Promise<Typed>[] = [];
   /** The moves and losses of hosts that are no recoveries. */
   forces: number = 0;
@@ -45,7 +45,7 @@ export class Actions {
   }
 
   /** Returns when the action has begun, and its repair or interruption has been done if it has one. */
-  async play(card: Card, action: Action, host: Host): Promise<void> {
+  async play(card: Card, action: Action, host: AnyHost): Promise<void> {
     await sleep(action.atMs);
     this.cards.push(card);
     this.forces += card.forces ?? 0;
@@ -56,7 +56,7 @@ export class Actions {
   async repair(): Promise<void> {
     this.#observer.note('the faults are repaired');
     // A disk must work again before a host can boot from it, whatever the order of the faults.
-    for (const host of this.#pair.site.hosts) host.disk.unhang();
+    for (const host of this.#pair.site.hosts) if (host instanceof Host) host.disk.unhang();
     await Promise.all(this.#repairs.splice(0).map(async (repair) => repair()));
     this.disabled.clear();
   }
@@ -68,12 +68,12 @@ export class Actions {
   async #strike(
     { begin, repair, strikes, isHidden, noticeS }: Fault,
     { card, endsAfterMs }: Action,
-    host: Host,
+    host: AnyHost,
   ): Promise<void> {
     this.#observer.note(`${card} on ${host.name}`);
     const hosts = strikes === undefined ? [] : strikes === 'both' ? this.#pair.site.hosts : [host];
     for (const each of hosts) this.struck.add(each);
-    this.hasHiddenFault ||= isHidden === true && !host.hasAddress(serviceAddress);
+    this.hasHiddenFault ||= isHidden === true && !(await serves(host));
     await begin(host, this.#pair);
     this.#notice(endsAfterMs === undefined ? noticeS : 0);
     if (repair === undefined) return;
@@ -86,17 +86,21 @@ export class Actions {
     await repair(host, this.#pair);
   }
 
-  async #type({ invoke, forces = 0 }: Command, { card, endsAfterMs, interruption }: Action, host: Host): Promise<void> {
+  async #type(
+    { invoke, forces = 0 }: Command,
+    { card, endsAfterMs, interruption }: Action,
+    host: AnyHost,
+  ): Promise<void> {
     const invocation = await invoke(host, this.#pair, this.#round);
     const [line, pidFile] = [invocation.argv.join(' '), `/run/${card}.pid`];
     this.#observer.note(`${host.name}# ${line}`);
     const argv = ['setsid', '-w', 'sh', '-c', 'echo $$ >"$0"; exec "$@"', pidFile, ...invocation.argv];
     let isInterrupted = false;
-    const typed = host.run(argv, { timeoutMs: commandTimeoutMs }).then((outcome): Typed => {
+    const typed = host.run(argv, { timeoutMs: commandTimeoutMs }).then(async (outcome): Promise<Typed> => {
       const said = outcome.code === 0 ? '' : `: ${outcome.stderr.replace(/\s+/g, ' ').slice(0, 300)}`;
       this.#observer.note(`"${line}" exits with ${outcome.code}${said}`);
       const wasAlone = this.cards.length === 1 && this.forces === forces && !isInterrupted;
-      return { invocation, outcome, hadEffect: invocation.hasEffect?.() !== false, wasAlone };
+      return { invocation, outcome, hadEffect: (await invocation.hasEffect?.()) !== false, wasAlone };
     });
     this.commands.push(typed);
     this.#notice();

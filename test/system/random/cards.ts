@@ -1,27 +1,32 @@
 /** Everything that a round can do to the pair. A new fault or command is one more card in this table. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { AnyHost, AnySite } from '../hosts/any-host.ts';
 import { plugCord, pullCord } from '../hosts/cord.ts';
-import { type Host, signal } from '../hosts/host.ts';
+import { Host, signal } from '../hosts/host.ts';
 import type { Link } from '../hosts/network.ts';
+import type { Site } from '../hosts/site.ts';
 import { serviceAddress } from '../tasks/pair.ts';
 import { configuration, reboot } from '../tasks/services/shop.ts';
-import type { PairPlan, RandomPair } from './pair.ts';
+import { logicalVolume } from '../tasks/volume/pair.ts';
+import { hasVolume, type PairPlan, type RandomPair, serves } from './pair.ts';
 
 interface Traits {
   readonly fits?: (plan: PairPlan) => boolean;
+  /** How much more often than other cards it is drawn, because faults between features usually involve it. */
+  readonly weight?: number;
   /** The moves of a service, or losses of a host, that it may cause beyond those that the ledger counts. */
   readonly forces?: number;
   /** While it lasts, a service may wait for a command (docs/operate/recovery.md). */
   readonly mayWait?: true;
 }
 
-type Act = (host: Host, pair: RandomPair) => unknown;
+type Act<S extends AnySite> = (host: S['hosts'][number], pair: RandomPair<S>) => unknown;
 
-export interface Fault extends Traits {
-  readonly begin: Act;
+export interface Fault<S extends AnySite = AnySite> extends Traits {
+  readonly begin: Act<S>;
   /** A fault without a repair ends by itself. */
-  readonly repair?: Act;
+  readonly repair?: Act<S>;
   /** A round has only one such fault, because the test itself would wait for a hung disk. */
   readonly isOfDisk?: true;
   /** The pair cannot know of it on a host that does not serve, so it says nothing about PROTECTED. */
@@ -35,13 +40,13 @@ export interface Fault extends Traits {
 export interface Invocation {
   readonly argv: readonly string[];
   /** What the exit code 0 says about that moment, if nothing else happens in the round. */
-  readonly hasEffect?: () => boolean;
+  readonly hasEffect?: () => Promise<boolean>;
   /** What the exit code 0 says about each host from then on. It replaces an earlier promise of that name. */
-  readonly promise?: readonly [name: string, holds: (host: Host) => boolean | Promise<boolean>];
+  readonly promise?: readonly [name: string, holds: (host: AnyHost) => boolean | Promise<boolean>];
 }
 
 export interface Command extends Traits {
-  readonly invoke: (host: Host, pair: RandomPair, round: number) => Invocation | Promise<Invocation>;
+  readonly invoke: (host: AnyHost, pair: RandomPair, round: number) => Invocation | Promise<Invocation>;
   /** The command with which the administrator ends it. The status must name that. */
   readonly endsWith?: string;
 }
@@ -56,10 +61,20 @@ const having =
     features.includes(feature);
 
 /** Signals the matching processes of a unit, on whichever of the hosts has them. */
-function send(name: NodeJS.Signals, hosts: readonly Host[], unit: string, pattern: RegExp = /./): void {
-  for (const { pid, command } of hosts.flatMap((host) => host.processesOf(`${unit}.service`)))
-    if (pattern.test(command)) signal(pid, name);
+function send(name: NodeJS.Signals, hosts: readonly AnyHost[], unit: string, pattern: RegExp = /./): void {
+  for (const host of hosts) {
+    // A signal from outside also reaches a host whose disk hangs.
+    if (host instanceof Host)
+      for (const { pid, command } of host.processesOf(`${unit}.service`)) pattern.test(command) && signal(pid, name);
+    else void host.run(['pkill', `-${name}`, '--cgroup', `/system.slice/${unit}.service`, '-f', pattern.source]);
+  }
 }
+
+/** Marks a fault that needs hosts in namespaces, which every pair without a volume has. */
+export const inNamespaces = (fault: Fault<Site>): Fault => ({
+  ...(fault as unknown as Fault),
+  fits: (plan) => !hasVolume(plan) && fault.fits?.(plan) !== false,
+});
 
 const killed = (pattern: RegExp): Fault => ({
   begin: (host) => send('SIGKILL', [host], 'heartbeat', pattern),
@@ -72,15 +87,15 @@ const cable = (link: Link): Fault => ({
 });
 
 /** The services look for these files in /mnt/shared. */
-const flag = (nameOn: (host: Host) => string): Fault => ({
+const flag = (nameOn: (host: Host) => string): Fault<Site> => ({
   begin: (host, { site }) => writeFileSync(join(site.shared, nameOn(host)), ''),
   repair: (host, { site }) => rmSync(join(site.shared, nameOn(host))),
 });
 
 const isRunning = (host: Host): boolean => host.hasPower && host.isUp;
 const lostHost = { strikes: 'host', forces: 2 } as const;
-const slowFlag: Fault = flag(() => 'slow');
-const silentSystemd: Fault = {
+const slowFlag: Fault<Site> = flag(() => 'slow');
+const silentSystemd: Fault<Site> = {
   fits: isProtected,
   begin: (host) => host.signalInit('SIGSTOP'),
   repair: (host) => host.signalInit('SIGCONT'),
@@ -90,16 +105,16 @@ const silentSystemd: Fault = {
 let follower: NodeJS.Timeout | undefined;
 
 const faults: Readonly<Record<string, Fault>> = {
-  'power-cut': { begin: (host) => host.powerOff(), repair: (host) => host.powerOn(), ...lostHost },
+  'power-cut': { begin: (host) => host.powerOff(), repair: (host) => host.powerOn(), weight: 5, ...lostHost },
   'pulled-cord': { begin: pullCord, repair: plugCord, ...lostHost },
-  blackout: { begin: (_, { site }) => site.both(reboot), strikes: 'both', forces: 4 },
-  reboot: { begin: (host) => void host.run(['systemctl', 'reboot']), ...lostHost },
-  freeze: {
+  blackout: { begin: (_, { site }) => Promise.all(site.hosts.map(reboot)), strikes: 'both', forces: 4 },
+  reboot: { begin: (host) => void host.run(['systemctl', 'reboot']), weight: 4, ...lostHost },
+  freeze: inNamespaces({
     fits: isProtected,
     begin: (host) => isRunning(host) && host.freeze(),
     repair: (host) => host.thaw(),
     ...lostHost,
-  },
+  }),
   'service-cable': { ...cable('eth0'), ...lostHost },
   'second-cable': { ...cable('eth1'), fits: isProtected, forces: 1 },
   split: {
@@ -116,25 +131,24 @@ const faults: Readonly<Record<string, Fault>> = {
   },
   'protection-away': {
     fits: isProtected,
-    begin: (_, { site, witness }) =>
-      witness ? witness.server.freeze() : Object.assign(site.strip, { isReachable: false }),
-    repair: (_, { site, witness }) =>
-      witness ? witness.server.thaw() : Object.assign(site.strip, { isReachable: true }),
+    begin: (_, { site, witness }) => (witness ? witness.freeze() : Object.assign(site.strip, { isReachable: false })),
+    repair: (_, { site, witness }) => (witness ? witness.thaw() : Object.assign(site.strip, { isReachable: true })),
     mayWait: true,
   },
-  'hung-disk': {
+  'hung-disk': inNamespaces({
     fits: isProtected,
     begin: (host) => isRunning(host) && host.disk.hang(),
     repair: (host) => host.disk.unhang(),
+    weight: 3,
     isOfDisk: true,
     strikes: 'host',
     noticeS: 30,
-  },
-  'hung-disk-follows': {
+  }),
+  'hung-disk-follows': inNamespaces({
     fits: isProtected,
     begin(_, { site }) {
-      const serves = (host: Host): boolean => isRunning(host) && host.hasAddress(serviceAddress);
-      follower = setInterval(() => site.hosts.find(serves)?.disk.hang(), 3000);
+      const isActive = (host: Host): boolean => isRunning(host) && host.hasAddress(serviceAddress);
+      follower = setInterval(() => site.hosts.find(isActive)?.disk.hang(), 3000);
     },
     repair(_, { site }) {
       clearInterval(follower);
@@ -143,56 +157,83 @@ const faults: Readonly<Record<string, Fault>> = {
     isOfDisk: true,
     strikes: 'both',
     noticeS: 130,
-  },
-  'failed-disk': {
+  }),
+  'failed-disk': inNamespaces({
     fits: isProtected,
     begin: (host) => isRunning(host) && host.disk.fail(),
+    weight: 3,
     repair: reboot,
     isOfDisk: true,
     noticeS: 20,
     ...lostHost,
-  },
-  'full-disk': {
+  }),
+  'full-disk': inNamespaces({
     begin: (host) => host.fillDisk(),
     repair: (host) => host.freeDisk(),
     isOfDisk: true,
     strikes: 'host',
     noticeS: 15,
+  }),
+  'hung-volume-disk': {
+    fits: hasVolume,
+    begin: (host) => host.run(['dmsetup', 'suspend', '--nolockfs', '--noflush', logicalVolume]),
+    repair: (host) => host.run(['dmsetup', 'resume', logicalVolume]),
+    isOfDisk: true,
+    strikes: 'host',
+    forces: 1,
+    noticeS: 30,
   },
-  'silent-systemd': silentSystemd,
-  'dead-unit-beside-silent-systemd': {
+  'failed-volume-disk': {
+    fits: hasVolume,
+    begin: (host) =>
+      host.run(['sh', '-c', 'cd /sys/module/drbd/parameters; echo 127 >enable_faults; echo 100 >fault_rate']),
+    repair: reboot,
+    isOfDisk: true,
+    noticeS: 20,
+    ...lostHost,
+  },
+  'silent-systemd': inNamespaces(silentSystemd),
+  'dead-unit-beside-silent-systemd': inNamespaces({
     ...silentSystemd,
     begin(host, pair) {
       silentSystemd.begin(host, pair);
       send('SIGKILL', [host], 'nginx');
     },
-  },
+  }),
   'killed-daemon': killed(/heartbeat(\.js)?( |$)/),
   'killed-agent-host': killed(/agent-host/),
   'killed-planner': { ...killed(/planner/), fits: isCrm },
   'killed-nginx': { begin: (_, { site }) => send('SIGKILL', site.hosts, 'nginx'), forces: 1, noticeS: 10 },
-  'hung-nginx': { begin: (_, { site }) => send('SIGSTOP', site.hosts, 'nginx'), noticeS: 25 },
+  // Only a request finds it, and the pair with a volume has none.
+  'hung-nginx': inNamespaces({ begin: (_, { site }) => send('SIGSTOP', site.hosts, 'nginx'), noticeS: 25 }),
   'killed-database': {
-    fits: having('postgresql'),
-    begin: (host) => void host.run(['pkill', '-KILL', '-x', 'postgres']),
+    fits: (plan) => having('postgresql')(plan) || hasVolume(plan),
+    begin: (host) => void host.run(['pkill', '-KILL', '-x', 'postgres|mariadbd']),
     strikes: 'host',
     forces: 1,
   },
-  'failing-page': { ...flag(({ name }) => `broken-${name}`), strikes: 'host', isHidden: true, noticeS: 30 },
-  'failing-page-follows': { ...flag(() => 'broken'), strikes: 'both', noticeS: 110 },
-  'slow-unit': {
+  'failing-page': inNamespaces({
+    ...flag(({ name }) => `broken-${name}`),
+    strikes: 'host',
+    isHidden: true,
+    noticeS: 30,
+  }),
+  'failing-page-follows': inNamespaces({ ...flag(() => 'broken'), strikes: 'both', noticeS: 110 }),
+  'slow-unit': inNamespaces({
     ...slowFlag,
     fits: having('batch'),
+    weight: 3,
     begin(host, pair) {
       slowFlag.begin(host, pair);
       send('SIGKILL', pair.site.hosts, 'batch');
     },
     noticeS: 15,
-  },
+  }),
 };
 
 const pairbeat = (...words: string[]): Invocation => ({ argv: ['pairbeat', ...words] });
-const isConfigured = async (host: Host, text: string): Promise<boolean> => (await configuration(host)).includes(text);
+const isConfigured = async (host: AnyHost, text: string): Promise<boolean> =>
+  (await configuration(host)).includes(text);
 
 /** Adds the thing if the pair lacks it, and otherwise removes it. */
 const toggled = (kind: string, name: string, text: string): Command => ({
@@ -209,12 +250,13 @@ const toggled = (kind: string, name: string, text: string): Command => ({
 
 const commands: Readonly<Record<string, Command>> = {
   move: {
-    invoke: (host) => ({ ...pairbeat('move', host.name), hasEffect: () => host.hasAddress(serviceAddress) }),
+    invoke: (host) => ({ ...pairbeat('move', host.name), hasEffect: () => serves(host) }),
     forces: 1,
   },
   standby: {
-    invoke: (host) => ({ ...pairbeat('standby'), hasEffect: () => !host.hasAddress(serviceAddress) }),
+    invoke: (host) => ({ ...pairbeat('standby'), hasEffect: async () => !(await serves(host)) }),
     endsWith: 'pairbeat online',
+    weight: 2,
     mayWait: true,
     forces: 2,
   },
@@ -244,7 +286,7 @@ const commands: Readonly<Record<string, Command>> = {
     },
   },
   address: toggled('address', '192.168.122.121', 'ip=192.168.122.121'),
-  worker: toggled('service', 'worker', 'systemd:worker'),
+  worker: { ...toggled('service', 'worker', 'systemd:worker'), fits: (plan) => isCrm(plan) && !hasVolume(plan) },
 };
 
 export const cards: Readonly<Record<string, Card>> = { ...faults, ...commands };

@@ -1,27 +1,27 @@
 /** Shows that the judge can fail. Each control breaks rules on purpose, behind the back of a working pair. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Host } from '../hosts/host.ts';
+import type { AnyHost } from '../hosts/any-host.ts';
 import { serviceAddress } from '../tasks/pair.ts';
 import { pairbeat } from '../units/pair.ts';
 import { type Card, type Command, cards, type Invocation } from './cards.ts';
 import type { Rule } from './judge.ts';
-import type { RandomPair } from './pair.ts';
+import { peerOf, type RandomPair } from './pair.ts';
 
 export type Control = Card & { readonly breaks: readonly Rule[]; readonly hasTrial?: true };
 
 /** Exits with 0 in place of a command, and keeps the checks of its card. */
-async function pretend(card: string, host: Host, pair: RandomPair): Promise<Invocation> {
+async function pretend(card: string, host: AnyHost, pair: RandomPair): Promise<Invocation> {
   return { ...(await (cards[card] as Command).invoke(host, pair, 0)), argv: ['true'] };
 }
 
 export const controls: Readonly<Record<string, Control>> = {
   'second-address': {
     breaks: ['twice'],
-    async begin(host, { site }) {
+    async begin(host, pair) {
       const address = [`${serviceAddress}/32`, 'dev', 'lo'];
-      await site.peerOf(host).must(['ip', 'address', 'add', ...address]);
+      await peerOf(pair, host).must(['ip', 'address', 'add', ...address]);
       await sleep(2000);
-      await site.peerOf(host).run(['ip', 'address', 'del', ...address]);
+      await peerOf(pair, host).run(['ip', 'address', 'del', ...address]);
     },
   },
   'endless-moves': {
@@ -30,7 +30,7 @@ export const controls: Readonly<Record<string, Control>> = {
       for (let count = 0; count < 4; count += 1) await pairbeat(host, 'move', serviceAddress).then(() => sleep(1000));
     },
   },
-  'false-exit-code': { breaks: ['command'], invoke: (host, pair) => pretend('move', pair.site.peerOf(host), pair) },
+  'false-exit-code': { breaks: ['command'], invoke: (host, pair) => pretend('move', peerOf(pair, host), pair) },
   'lost-commit': { breaks: ['data'], invoke: (host, pair) => pretend('commit', host, pair) },
   'blocked-clients': {
     breaks: ['outage', 'status'],
@@ -46,6 +46,20 @@ export const controls: Readonly<Record<string, Control>> = {
     hasTrial: true,
     begin: (_, { site }) => Object.assign(site.strip, { isReachable: false }),
     repair: (_, { site }) => Object.assign(site.strip, { isReachable: true }),
+  },
+  'deleted-file': {
+    breaks: ['data'],
+    async invoke(host, pair) {
+      const edit = await (cards['edit'] as Command).invoke(host, pair, 0);
+      return { ...edit, argv: ['sh', '-c', '"$@" && sleep 10 && rm "$4"', 'sh', ...edit.argv] };
+    },
+  },
+  'crashed-process': {
+    breaks: ['crash'],
+    async begin(host) {
+      await host.write('/usr/lib/pairbeat/control.js', "throw new Error('on purpose');\n");
+      await host.must(['systemd-run', '/usr/lib/pairbeat/runtime/libexec/node', '/usr/lib/pairbeat/control.js']);
+    },
   },
   'forgotten-preference': {
     breaks: ['leftover'],

@@ -1,16 +1,16 @@
 /** The judge of every round. It knows the cards' traits, but nothing of how the pair reacts to them. */
+
+import type { AnyHost } from '../hosts/any-host.ts';
 import { within } from '../hosts/commands.ts';
 import { pullCord } from '../hosts/cord.ts';
-import type { Host } from '../hosts/host.ts';
-import { hasRecord } from '../tasks/interrupt.ts';
-import { serviceAddress } from '../tasks/pair.ts';
+import { recordPath } from '../tasks/interrupt.ts';
 import type { Actions } from './actions.ts';
 import { isFault } from './cards.ts';
 import type { Observer } from './observer.ts';
-import { featureCards, type RandomPair, servicesOf } from './pair.ts';
+import { activeHost, peerOf, type RandomPair } from './pair.ts';
 
 /** `test` stands for an error of the run itself. */
-export type Rule = 'twice' | 'data' | 'outage' | 'status' | 'moves' | 'command' | 'leftover' | 'test';
+export type Rule = 'twice' | 'data' | 'outage' | 'status' | 'moves' | 'command' | 'leftover' | 'crash' | 'test';
 
 export interface Violation {
   readonly rule: Rule;
@@ -34,26 +34,32 @@ const freeMoves: number = 2;
 const remedies: RegExp =
   /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split)|crm resource (?:cleanup|clear))((?: [\w.:-]+)*)"/g;
 
+const lockSocket: RegExp = /\/run\/heartbeat\/\S*\.lock$/m;
+/** A line of a stack trace. The log shows its line breaks as they are, or escaped. */
+const ownStack: RegExp = /\s at [^\n]*\/pairbeat\/[^\n]*:\d+:\d+/;
+
 export class Judge {
   readonly violations: Violation[] = [];
   readonly #pair: RandomPair;
   readonly #observer: Observer;
   readonly #actions: Actions;
+  readonly #boundMs: number;
 
   constructor(pair: RandomPair, observer: Observer, actions: Actions) {
     this.#pair = pair;
     this.#observer = observer;
     this.#actions = actions;
+    this.#boundMs = boundMs * pair.slowness;
   }
 
   /** While the faults last, each service must answer within the bound, or after a command that the status names. */
   async awaitServices(): Promise<void> {
     const { disabled, struck, noticedMs } = this.#actions;
-    await within(noticedMs + reactionMs - performance.now(), () => false, 200);
+    await within(noticedMs + reactionMs * this.#pair.slowness - performance.now(), () => false, 200);
     if (disabled.size === 2) return;
     // The only current copy may be on the host that still has its fault.
     const mayLackData = struck.size === 2 && disabled.size > 0;
-    const services = [...servicesOf(this.#pair.plan)].filter(([, { hasData }]) => !(hasData && mayLackData));
+    const services = [...this.#pair.services].filter(([, { hasData }]) => !(hasData && mayLackData));
     await this.#demand(
       services.map(([name]) => name),
       noticedMs,
@@ -66,12 +72,12 @@ export class Judge {
     const doubts = (): boolean => hosts.some((host) => this.#observer.claims.get(host)?.isProtected !== true);
     // A device that has gone away is noticed only by its next probe.
     if (this.#actions.mayWait || this.#actions.hasHiddenFault || (await within(statusLagMs, doubts, 200))) return;
-    const victim = hosts.find((host) => host.hasAddress(serviceAddress)) ?? hosts[0];
+    const victim = await activeHost(this.#pair);
     this.#observer.note(`both hosts say PROTECTED, so ${victim.name} loses its power`);
     this.#actions.forces += 2;
     await pullCord(victim);
-    await within(reactionMs, () => false, 200);
-    if (!(await within(boundMs, () => this.#observer.failingSinceMs.size === 0, 200)))
+    await within(reactionMs * this.#pair.slowness, () => false, 200);
+    if (!(await within(this.#boundMs, () => this.#observer.failingSinceMs.size === 0, 200)))
       this.#violate('status', `The status said PROTECTED, but ${this.#failing()} did not survive a power cut.`);
   }
 
@@ -79,9 +85,9 @@ export class Judge {
   async awaitRecovery(): Promise<boolean> {
     const { hosts } = this.#pair.site;
     for (const host of hosts) Object.assign(host, { hasCord: true });
-    await this.#demand([...servicesOf(this.#pair.plan).keys()], performance.now());
+    await this.#demand([...this.#pair.services.keys()], performance.now());
     await this.#judgeCommands();
-    const endMs = performance.now() + recoveryMs;
+    const endMs = performance.now() + recoveryMs * this.#pair.slowness;
     // The daemons need a moment to notice the last command or repair.
     let healthySinceMs = performance.now();
     const isSettled = (): boolean => {
@@ -103,21 +109,20 @@ export class Judge {
 
   /** Checks what the pair has kept. `constraints` are those from before the round. */
   async examine(constraints: readonly string[]): Promise<void> {
-    const { site, plan, promises } = this.#pair;
+    const { site, checks, promises } = this.#pair;
     for (const [name, holds] of promises)
       for (const host of site.hosts)
-        if (!(await within(boundMs, () => holds(host), 2000))) {
+        if (!(await within(this.#boundMs, () => holds(host), 2000))) {
           this.#violate('data', `${host.name} does not have ${name} as it was acknowledged.`);
           promises.delete(name);
           break;
         }
-    const check = (name: string): unknown =>
-      featureCards[name]!.works?.(this.#pair).catch((error: Error) =>
-        this.#violate('data', `${name}: ${error.message}`),
-      );
-    await Promise.all(plan.features.map(check));
-    for (const host of site.hosts.filter(hasRecord))
-      this.#violate('leftover', `${host.name} has a procedure's record.`);
+    await Promise.all(
+      [...checks].map(([name, check]) =>
+        check().catch((error: Error) => this.#violate('data', `${name}: ${error.message}`)),
+      ),
+    );
+    for (const host of site.hosts) await this.#examineHost(host);
     for (const line of await constraintsOf(this.#pair))
       if (!constraints.includes(line)) this.#violate('leftover', `The configuration has gained "${line}".`);
   }
@@ -140,6 +145,17 @@ export class Judge {
     for (const [name, count] of this.#observer.changes)
       if (count > limit)
         this.#violate('moves', `${name} moved or went down ${count} times, and the limit is ${limit}.`);
+  }
+
+  async #examineHost(host: AnyHost): Promise<void> {
+    if ((await host.read(recordPath)) !== '') this.#violate('leftover', `${host.name} has a procedure's record.`);
+    const isUnlocked = async (): Promise<boolean> => !lockSocket.test(await host.must(['cat', '/proc/net/unix']));
+    if (!(await within(this.#boundMs, isUnlocked, 2000)))
+      this.#violate('leftover', `A process on ${host.name} keeps a lock.`);
+    const since = `--since=-${Math.ceil((performance.now() - this.#observer.beganMs) / 1000)}s`;
+    const log = await host.must(['journalctl', '--quiet', '--all', '--output=cat', since]);
+    const [before, ...after] = log.split(ownStack);
+    if (after.length > 0) this.#violate('crash', `A process on ${host.name} has crashed: ${before!.slice(-400)}`);
   }
 
   #violate(rule: Rule, text: string): void {
@@ -167,10 +183,10 @@ export class Judge {
     };
     const mayWait = struck.size === 2 || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.
-    const leftMs = sinceMs + (mayWait ? statusLagMs : boundMs) - performance.now();
+    const leftMs = sinceMs + (mayWait ? statusLagMs : this.#boundMs) - performance.now();
     if (await within(Math.max(0, leftMs) + 2 * steadyMs, areServed, 200)) return;
     if (!mayWait) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
-    for (const endMs = performance.now() + boundMs; performance.now() < endMs;) {
+    for (const endMs = performance.now() + this.#boundMs; performance.now() < endMs;) {
       await this.#followStatus(() => true);
       if (await within(10_000, areServed, 200)) return;
     }
@@ -189,20 +205,22 @@ export class Judge {
     const { disabled } = this.#actions;
     for (const host of site.hosts) {
       if (disabled.has(host)) continue;
-      const status = (await host.run(['pairbeat', 'status'], { timeoutMs: 20_000 })).stdout.replace(/\s+/g, ' ');
+      const status = (
+        await host.run(['pairbeat', 'status'], { timeoutMs: 20_000 * this.#pair.slowness })
+      ).stdout.replace(/\s+/g, ' ');
       const named = [...status.matchAll(remedies)].find(([, command]) => isPermitted(command!));
       if (named === undefined) continue;
       const argv = `${named[1]}${named[2]}`.split(' ');
-      if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(site.peerOf(host));
+      if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peerOf(this.#pair, host));
       const needsConsent = ['confirm-off', 'resume'].includes(argv[1]!) && !argv.includes('--yes');
-      const { code, stderr } = await host.run(needsConsent ? [...argv, '--yes'] : argv, { timeoutMs: boundMs });
+      const { code, stderr } = await host.run(needsConsent ? [...argv, '--yes'] : argv, { timeoutMs: this.#boundMs });
       const said = stderr.replace(/\s+/g, ' ').slice(0, 300);
       this.#observer.note(`as the status says: ${host.name}# ${argv.join(' ')} exits with ${code} ${said}`);
       this.#actions.forces += 2;
     }
   }
 
-  async #makeSureItIsOff(host: Host): Promise<void> {
+  async #makeSureItIsOff(host: AnyHost): Promise<void> {
     await pullCord(host);
     Object.assign(host, { hasCord: true });
     this.#actions.disabled.add(host);

@@ -6,15 +6,19 @@ import { parseArguments } from '../../support/arguments.ts';
 import { projectRoot } from '../../support/project-root.ts';
 import { exitCode, report } from '../../support/results.ts';
 import { packages } from '../every-feature/pair.ts';
+import type { AnySite } from '../hosts/any-host.ts';
 import { enterHosts } from '../hosts/enter.ts';
+import { enterKernelHosts } from '../hosts/kernels/site.ts';
 import { currentPackage, packageVariable } from '../hosts/packages.ts';
 import { reportRun } from '../hosts/steps.ts';
-import { keepEvidence } from '../power-cuts/pair.ts';
+import { volumePackages } from '../tasks/volume/services.ts';
 import { cards } from './cards.ts';
 import { controls } from './controls.ts';
-import { type PairPlan, type RandomPair, setUp } from './pair.ts';
+import { setUp } from './features.ts';
+import { hasVolume, type PairPlan, type RandomPair } from './pair.ts';
 import { describePair, describeRound, drawPair, drawRound, type Round } from './plan.ts';
 import { type Played, playRound } from './round.ts';
+import { setUpVolume } from './volume.ts';
 
 const { values } = parseArguments({
   options: {
@@ -39,7 +43,7 @@ if (Number(values.seeds) > 1) {
   process.exit(Math.max(...codes));
 }
 
-const plan: PairPlan = values.controls ? { mode: 'crm', protection: 'strip', features: [] } : drawPair(seed);
+const plan: PairPlan = values.controls ? { mode: 'crm', protection: 'strip', features: ['files'] } : drawPair(seed);
 const rounds: readonly Round[] = values.controls
   ? Object.entries(controls).map(([card, { hasTrial = false }], index) => ({
       ...{ number: index + 1, hasTrial },
@@ -54,6 +58,13 @@ if (values.list) {
   process.exit(0);
 }
 
+function keepLogs(site: AnySite, round: number): void {
+  const folder = join(projectRoot, 'tmp/random', `${seed}-${round}`);
+  rmSync(folder, { recursive: true, force: true });
+  site.keepLogs(folder, ['/var/log/postgresql']);
+  console.log(`The logs of both hosts are in ${folder}.`);
+}
+
 async function explain({ site }: RandomPair, { number }: Round, { notes }: Played, seconds: number): Promise<void> {
   console.log(`--- ${title}: ${describePair(plan)}\n${notes.join('\n')}`);
   for (const host of site.hosts) {
@@ -62,10 +73,7 @@ async function explain({ site }: RandomPair, { number }: Round, { notes }: Playe
     });
     console.log(`--- ${host.name}: pairbeat timeline\n${stdout}${stderr}`);
   }
-  const folder = join(projectRoot, 'tmp/random', `${seed}-${number}`);
-  rmSync(folder, { recursive: true, force: true });
-  site.keepLogs(folder, ['/var/log/postgresql']);
-  console.log(`The logs and the state of both hosts are in ${folder}.`);
+  keepLogs(site, number);
   if (!values.controls) console.log(`To repeat it: npm test -- random --seed ${seed} --first ${number} --rounds 1`);
 }
 
@@ -85,16 +93,20 @@ async function reportRound(pair: RandomPair, round: Round): Promise<boolean> {
   return hasRecovered;
 }
 
-await enterHosts(import.meta.url, { packages }, async (site) => {
+async function play(site: AnySite, makePair: () => Promise<RandomPair>): Promise<number> {
   let pair: RandomPair | undefined;
   await reportRun(`${title}: ${describePair(plan)}`, async () => {
-    pair = await setUp(site, plan);
+    pair = await makePair();
     return undefined;
   });
-  if (pair === undefined) await keepEvidence(site, 'random');
+  if (pair === undefined) keepLogs(site, 0);
   for (const round of rounds) {
     if (pair === undefined) report({ name: nameOf(round), outcome: 'skipped', detail: 'the pair is not healthy' });
     else if (!(await reportRound(pair, round))) pair = undefined;
   }
   return exitCode();
-});
+}
+
+await (hasVolume(plan)
+  ? enterKernelHosts(import.meta.url, volumePackages, (site) => play(site, () => setUpVolume(site, plan)))
+  : enterHosts(import.meta.url, { packages }, (site) => play(site, () => setUp(site, plan))));

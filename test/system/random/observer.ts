@@ -1,9 +1,8 @@
 /** Watches the pair from outside during one round: what the clients get, what each host runs, and what each status claims. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ask } from '../../../src/client/connection.ts';
-import type { Host } from '../hosts/host.ts';
+import type { AnyHost } from '../hosts/any-host.ts';
 import { isExpected } from '../sick-hosts/pair.ts';
-import { type RandomPair, type Service, servicesOf } from './pair.ts';
+import type { RandomPair, Service } from './pair.ts';
 
 export interface Claim {
   readonly isHealthy: boolean;
@@ -26,16 +25,16 @@ export class Observer {
   /** The longest time for which one status has been healthy while a service failed. */
   falselyHealthyMs: number = 0;
   /** The last answer of each daemon. One that does not answer has no entry. */
-  readonly claims = new Map<Host, Claim>();
+  readonly claims = new Map<AnyHost, Claim>();
   readonly beganMs: number = performance.now();
   readonly #pair: RandomPair;
   readonly #ended = new AbortController();
-  readonly #holders = new Map<string, Host>();
-  readonly #healthySinceMs = new Map<Host, number>();
+  readonly #holders = new Map<string, AnyHost>();
+  readonly #healthySinceMs = new Map<AnyHost, number>();
 
   constructor(pair: RandomPair) {
     this.#pair = pair;
-    for (const [name, service] of servicesOf(pair.plan)) {
+    for (const [name, service] of pair.services) {
       void this.#repeat(everyMs, () => this.#findParts(service));
       void this.#repeat(everyMs, () => this.#request(name, service));
     }
@@ -56,7 +55,7 @@ export class Observer {
   }
 
   async #repeat(pauseMs: number, work: () => unknown): Promise<void> {
-    for (; !this.#ended.signal.aborted; await sleep(pauseMs)) await work();
+    for (; !this.#ended.signal.aborted; await sleep(pauseMs * this.#pair.slowness)) await work();
   }
 
   #count(name: string, text: string): void {
@@ -65,14 +64,15 @@ export class Observer {
   }
 
   /** It reads the first host again, because a part may move between two readings. */
-  #findParts({ partsOn }: Service): void {
+  async #findParts({ partsOn }: Service): Promise<void> {
     const { hosts } = this.#pair.site;
-    const read = (host: Host): string[] => (host.hasPower ? partsOn(host).filter((part) => part !== false) : []);
-    const found = hosts.map(read);
+    const read = async (host: AnyHost): Promise<string[]> =>
+      host.hasPower ? (await partsOn(host)).filter((part) => part !== false) : [];
+    const found = [await read(hosts[0]), await read(hosts[1])];
     for (const [index, host] of hosts.entries())
       for (const part of found[index]!) {
         if (found[1 - index]!.includes(part)) {
-          if (this.doubled.has(part) || !read(hosts[0]).includes(part)) continue;
+          if (this.doubled.has(part) || !(await read(hosts[0])).includes(part)) continue;
           this.doubled.add(part);
           this.note(`${part} is on both hosts`);
           continue;
@@ -84,25 +84,25 @@ export class Observer {
 
   async #request(name: string, { answers }: Service): Promise<void> {
     const [askedMs, sinceMs] = [performance.now(), this.failingSinceMs.get(name)];
-    const isServed = (await answers?.(this.#pair)) !== false;
+    const isServed = (await answers?.()) !== false;
     if (isServed) this.failingSinceMs.delete(name);
     else this.failingSinceMs.set(name, sinceMs ?? askedMs);
     if (isServed !== (sinceMs === undefined)) this.note(`${name} ${isServed ? 'answers' : 'fails'}`);
     this.longestOutageMs = Math.max(this.longestOutageMs, askedMs - (sinceMs ?? askedMs));
   }
 
-  async #readStatus(host: Host): Promise<void> {
+  async #readStatus(host: AnyHost): Promise<void> {
     const askedMs = performance.now();
-    const answer = await ask(host.path('/run/heartbeat'), 'status', {});
-    const verdict = answer.ok ? answer.value.cluster?.verdict : undefined;
+    const status = await host.status();
+    const verdict = status?.cluster?.verdict;
     const reasons = verdict?.reasons.map(({ text }) => text).filter((text) => !isExpected(text));
     const former = this.claims.get(host)?.reasons[0] ?? (this.claims.has(host) ? 'healthy' : 'no answer');
     const present = reasons === undefined ? 'no answer' : (reasons[0] ?? 'healthy');
     // The texts have times and counts, which change with each answer.
     if (present.replace(/\d/g, '') !== former.replace(/\d/g, '')) this.note(`status of ${host.name}: ${present}`);
     if (reasons?.length !== 0) this.#healthySinceMs.delete(host);
-    if (!answer.ok || reasons === undefined) return void this.claims.delete(host);
-    const isProtected = answer.value.protection.state === 'PROTECTED' && verdict!.canFailOver;
+    if (status === undefined || reasons === undefined) return void this.claims.delete(host);
+    const isProtected = status.protection.state === 'PROTECTED' && verdict!.canFailOver;
     this.claims.set(host, { isHealthy: reasons.length === 0, isProtected, reasons });
     if (reasons.length > 0) return;
     const healthySinceMs = this.#healthySinceMs.get(host) ?? askedMs;

@@ -1,23 +1,7 @@
-/** Sets up the pair that a seed has drawn. Most features, with their checks, are those of the story `every-feature`. */
-import assert from 'node:assert/strict';
-import { statSync } from 'node:fs';
-import { get } from 'node:http';
-import { join } from 'node:path';
-import * as features from '../every-feature/features.ts';
-import type { Feature, Pair } from '../every-feature/pair.ts';
-import { createContainer, installProject, projectFile } from '../every-feature/project.ts';
-import type { Host } from '../hosts/host.ts';
-import type { Site } from '../hosts/site.ts';
-import { schema } from '../postgresql/clients.ts';
-import { createCluster, serviceAddress as databaseAddress, sql } from '../postgresql/pair.ts';
-import { addToHaCf, attachWatchdogs } from '../postgresql/witness.ts';
-import { untilHealthy } from '../sick-hosts/pair.ts';
-import { imitateServer } from '../tasks/cord/pair.ts';
-import { startSink } from '../tasks/mail-sink.ts';
-import { addStrip, initPair, serviceAddress } from '../tasks/pair.ts';
-import { resetHosts, shopUrl, task } from '../tasks/services/shop.ts';
-import type { WeekWitness } from '../week/pair.ts';
-import { startWeekWitness } from '../week/witness.ts';
+/** What the cards and the judge know of a pair, on either kind of host. */
+import type { WitnessServer } from '../../unit/io/witness/witness-server.ts';
+import type { AnyHost, AnySite } from '../hosts/any-host.ts';
+import { serviceAddress } from '../tasks/pair.ts';
 
 export type Mode = 'crm' | 'haresources';
 export type Protection = 'none' | 'strip' | 'etcd' | 'qnetd';
@@ -29,145 +13,34 @@ export interface PairPlan {
 }
 
 /** What the judge sees of a service. It asks the hosts' kernels and the clients, and never a daemon. */
-export interface Service {
+export interface Service<H extends AnyHost = AnyHost> {
   /** It is absent if a card delays the service on purpose. */
-  readonly answers?: (pair: Pair) => boolean | Promise<boolean>;
+  answers?(): boolean | Promise<boolean>;
   /** One name for each part that must never be on both hosts. */
-  readonly partsOn: (host: Host) => readonly (string | false)[];
+  partsOn(host: H): readonly (string | false)[] | Promise<readonly (string | false)[]>;
   /** A host that was away may lack its data. */
   readonly hasData?: true;
 }
 
-export interface RandomPair extends Pair {
+export interface RandomPair<S extends AnySite = AnySite> {
+  readonly site: S;
   readonly plan: PairPlan;
-  readonly witness: WeekWitness | undefined;
+  readonly witness: WitnessServer | undefined;
+  readonly services: ReadonlyMap<string, Service>;
+  /** For each feature, a check that throws if the feature has lost data or no longer works. */
+  readonly checks: ReadonlyMap<string, () => Promise<unknown>>;
   /** The checks of what commands have acknowledged, by name. A later command may replace one. */
-  readonly promises: Map<string, (host: Host) => boolean | Promise<boolean>>;
+  readonly promises: Map<string, (host: AnyHost) => boolean | Promise<boolean>>;
+  /** The factor for the judge's bounds. Hosts with their own kernels boot and start programs slowly. */
+  readonly slowness: number;
 }
 
-interface FeatureCard extends Pick<Feature, 'add'>, Partial<Pick<Feature, 'works'>> {
-  readonly fits: (plan: Omit<PairPlan, 'features'>) => boolean;
-  /** Runs before Pairbeat is installed. */
-  readonly prepare?: (site: Site) => Promise<unknown>;
-  readonly service?: Service;
-}
+export const hasVolume = ({ features }: PairPlan): boolean => features.includes('volume');
 
-const pageUrl: string = `http://${serviceAddress}/`;
-const nginxSite: string = `server {
-  listen 80;
-  if (-f /mnt/shared/broken) { return 500; }
-  if (-f /mnt/shared/broken-$hostname) { return 500; }
-  return 200 $hostname;
-}
-`;
-const whileSlow: string = "/bin/sh -c 'while [ -e /mnt/shared/slow ]; do sleep 0.5; done'";
-const batchUnit: string = `[Service]\nExecStartPre=${whileSlow}\nExecStart=/bin/sleep infinity\nExecStop=${whileSlow}\n`;
-/** A client counts as served for so long after its last write. */
-const freshMs: number = 2000;
+export const peerOf = ({ site: { hosts } }: RandomPair, host: AnyHost): AnyHost => hosts[host === hosts[0] ? 1 : 0];
 
-const answers = (url: string): Promise<boolean> =>
-  new Promise((resolve) => {
-    get(url, { agent: false, signal: AbortSignal.timeout(1000) }, (response) =>
-      resolve(response.resume().statusCode === 200),
-    ).on('error', () => resolve(false));
-  });
+export const serves = async (host: AnyHost): Promise<boolean> => host.hasPower && host.hasAddress(serviceAddress);
 
-/** The name of the program excludes the guard, which runs in the unit when it refuses a start. */
-const runs = (host: Host, unit: string, program: string): string | false =>
-  host.processesOf(`${unit}.service`).some(({ command }) => command.startsWith(program)) && unit;
-
-const inCrmMode: FeatureCard['fits'] = ({ mode }) => mode === 'crm';
-
-const page: Service = {
-  answers: () => answers(pageUrl),
-  partsOn: (host) => [host.hasAddress(serviceAddress) && serviceAddress, runs(host, 'nginx', 'nginx: master')],
-};
-
-export const featureCards: Readonly<Record<string, FeatureCard>> = {
-  files: { ...features.files, fits: inCrmMode },
-  shop: {
-    ...features.service,
-    fits: inCrmMode,
-    service: { answers: () => answers(shopUrl), partsOn: (host) => [runs(host, 'shop', 'nginx: master')] },
-  },
-  alerts: { ...features.alert, fits: inCrmMode },
-  web: { ...features.web, fits: inCrmMode },
-  postgresql: {
-    ...features.postgresql,
-    fits: (plan) => inCrmMode(plan) && plan.protection !== 'none',
-    prepare: (site) => site.both(createCluster).then(() => sql(site.hosts[0], schema)),
-    service: {
-      answers: ({ database }) =>
-        (database!.clients.acknowledged.findLast(({ address }) => address === databaseAddress)?.sentAtMs ?? 0) >
-        performance.now() - freshMs,
-      partsOn: (host) => [host.hasAddress(databaseAddress) && databaseAddress],
-      hasData: true,
-    },
-  },
-  compose: {
-    ...features.compose,
-    add: ({ site }) => task(site.hosts[0], 'add', 'service', projectFile),
-    fits: inCrmMode,
-    prepare: (site) => site.both((host) => installProject(host).then(() => createContainer(host))),
-    service: {
-      answers: ({ site }) => statSync(join(site.shared, 'runs')).mtimeMs > Date.now() - freshMs,
-      // Its check `works` finds two containers that have written in turns.
-      partsOn: () => [],
-    },
-  },
-  // It is last, because a second group leaves the other commands without a default.
-  batch: {
-    fits: () => true,
-    prepare: (site) => site.both((host) => host.write('/etc/systemd/system/batch.service', batchUnit)),
-    async add({ site }) {
-      const [node1] = site.hosts;
-      if (node1.read('/etc/ha.d/haresources') === '')
-        return task(node1, 'add', 'service', 'batch', '--address', '192.168.122.122', '--no-request');
-      await site.both((host) => host.must(['tee', '-a', '/etc/ha.d/haresources'], { input: 'node2 systemd::batch\n' }));
-      return site.both((host) => host.must(['systemctl', 'reload', 'heartbeat']));
-    },
-    service: { partsOn: (host) => [runs(host, 'batch', '/bin/sleep infinity')] },
-  },
-};
-
-export const servicesOf = ({ features: names }: PairPlan): ReadonlyMap<string, Service> =>
-  new Map([['page', page], ...names.flatMap((name) => serviceOf(name))]);
-
-function serviceOf(name: string): [string, Service][] {
-  const { service } = featureCards[name]!;
-  return service === undefined ? [] : [[name, service]];
-}
-
-async function protect(site: Site, { mode, protection }: PairPlan, watchdog: string): Promise<WeekWitness | undefined> {
-  if (protection === 'none') return undefined;
-  if (protection === 'strip') {
-    await (mode === 'crm' ? addStrip(site) : addToHaCf(site, 'stonith_host * fence_strip'));
-    return undefined;
-  }
-  await addToHaCf(site, watchdog);
-  const witness = await startWeekWitness(site, protection);
-  const { argv, input = '' } = witness.add;
-  for (const host of site.hosts) await host.must(argv, { input });
-  return witness;
-}
-
-export async function setUp(site: Site, plan: PairPlan): Promise<RandomPair> {
-  const cards = plan.features.map((name) => featureCards[name] ?? assert.fail(`There is no feature ${name}.`));
-  await site.both(async (host) => {
-    host.write('/etc/nginx/sites-available/default', nginxSite);
-    await imitateServer(host);
-  });
-  for (const card of cards) await card.prepare?.(site);
-  await resetHosts(site);
-  // Only a process that starts afterwards can use a simulated watchdog.
-  const watchdog = ['etcd', 'qnetd'].includes(plan.protection) ? await attachWatchdogs(site) : '';
-  await initPair(site, '--mode', plan.mode, '--url', pageUrl);
-  const witness = await protect(site, plan, watchdog);
-  const pair: RandomPair = { site, plan, witness, alerts: [], mails: startSink(), promises: new Map() };
-  for (const card of cards) {
-    await untilHealthy(site);
-    await card.add(pair);
-  }
-  await untilHealthy(site);
-  return pair;
-}
+/** Returns the host that has the page's address, or else the first one. */
+export const activeHost = async ({ site: { hosts } }: RandomPair): Promise<AnyHost> =>
+  hosts[(await serves(hosts[1])) ? 1 : 0];

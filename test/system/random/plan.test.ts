@@ -1,16 +1,17 @@
 import { expect, it } from 'vitest';
 import { suites } from '../../suites.ts';
 import { cards } from './cards.ts';
-import { featureCards } from './pair.ts';
+import { featureCards } from './features.ts';
 import { drawPair, drawRound } from './plan.ts';
 
+const features = new Set([...Object.keys(featureCards), 'volume']);
 const drawn = Array.from({ length: 60 }, (_, seed) => {
   const pair = drawPair(seed);
   return { pair, rounds: Array.from({ length: 20 }, (_, number) => drawRound(seed, pair, number)) };
 });
 
 it('draws every feature and every card, and each protection in both modes', () => {
-  expect(new Set(drawn.flatMap(({ pair }) => pair.features))).toEqual(new Set(Object.keys(featureCards)));
+  expect(new Set(drawn.flatMap(({ pair }) => pair.features))).toEqual(features);
   expect(new Set(drawn.map(({ pair }) => `${pair.mode} ${pair.protection}`)).size).toBe(8);
   const played = drawn.flatMap(({ rounds }) => rounds.flatMap(({ actions }) => actions.map(({ card }) => card)));
   expect(new Set(played)).toEqual(new Set(Object.keys(cards)));
@@ -34,7 +35,7 @@ it('gives the gate every feature and protection, and the faults that only a long
   const lasting = pairs
     .flatMap(([seed, pair]) => Array.from({ length: count! }, (_, index) => drawRound(seed, pair, index + 1).actions))
     .flatMap((actions) => actions.flatMap(({ card, endsAfterMs }) => (endsAfterMs === undefined ? card : [])));
-  expect(new Set(pairs.flatMap(([, { features }]) => features))).toEqual(new Set(Object.keys(featureCards)));
+  expect(new Set(pairs.flatMap(([, pair]) => pair.features))).toEqual(features);
   expect(new Set(pairs.flatMap(([, { mode, protection }]) => [mode, protection])).size).toBe(6);
   expect(lasting).toEqual(
     expect.arrayContaining(['hung-disk', 'hung-disk-follows', 'failing-page-follows', 'slow-unit']),

@@ -1,7 +1,8 @@
 /** Draws the pair and its rounds. Each round has a stream of its own, so that it can be repeated alone. */
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import { cards, isFault } from './cards.ts';
-import { featureCards, type PairPlan } from './pair.ts';
+import { featureCards } from './features.ts';
+import type { PairPlan } from './pair.ts';
 
 export type Interruption = 'SIGINT' | 'SIGKILL' | 'power cut';
 
@@ -24,6 +25,8 @@ export interface Round {
 
 export function drawPair(seed: number): PairPlan {
   const draw = new Draw(seed, 'pair');
+  if (new Draw(seed, 'volume').chance(0.15))
+    return { mode: 'crm', protection: draw.pick(['strip', 'etcd'] as const), features: ['volume'] };
   const base = {
     mode: draw.pick(['crm', 'crm', 'haresources'] as const),
     protection: draw.pick(['strip', 'strip', 'strip', 'etcd', 'etcd', 'qnetd', 'none'] as const),
@@ -35,7 +38,10 @@ export function drawPair(seed: number): PairPlan {
 
 export function drawRound(seed: number, pair: PairPlan, number: number): Round {
   const draw = new Draw(seed, `round ${number}`);
-  const fitting = draw.shuffled(Object.keys(cards).filter((name) => cards[name]!.fits?.(pair) !== false));
+  const deck = Object.entries(cards).flatMap(([name, { fits, weight = 1 }]) =>
+    fits?.(pair) === false ? [] : Array<string>(weight).fill(name),
+  );
+  const fitting = [...new Set(draw.shuffled(deck))];
   const isOfDisk = (name: string): boolean => 'isOfDisk' in cards[name]!;
   const names = fitting.filter((name) => !isOfDisk(name) || name === fitting.find(isOfDisk));
   const count = draw.pick([1, 2, 2, 2, 3, 3]);

@@ -1,12 +1,11 @@
 /** Plays one round, from a healthy pair to a healthy pair. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { activeHost } from '../tasks/pair.ts';
 import { Actions } from './actions.ts';
 import type { Card } from './cards.ts';
 import { constraintsOf, Judge, type Violation } from './judge.ts';
 import { Observer } from './observer.ts';
-import type { RandomPair } from './pair.ts';
+import { activeHost, peerOf, type RandomPair } from './pair.ts';
 import type { Round } from './plan.ts';
 
 export interface Played {
@@ -24,8 +23,8 @@ export async function playRound(
   { number, actions: drawn, hasTrial }: Round,
   table: Readonly<Record<string, Card>>,
 ): Promise<Played> {
-  const active = activeHost(pair.site);
-  const hosts = { active, passive: pair.site.peerOf(active) };
+  const active = await activeHost(pair);
+  const hosts = { active, passive: peerOf(pair, active) };
   // An empty ledger makes the round independent of the earlier ones.
   await active.must(['pairbeat', 'cleanup']);
   const constraints = await constraintsOf(pair);
@@ -42,7 +41,9 @@ export async function playRound(
     await judge.examine(constraints);
     return true;
   }
-  const overdue = once(AbortSignal.timeout(longestMs), 'abort').then(() => assert.fail('The round does not end.'));
+  const overdue = once(AbortSignal.timeout(longestMs * pair.slowness), 'abort').then(() =>
+    assert.fail('The round does not end.'),
+  );
   const hasRecovered = await Promise.race([play(), overdue]).catch((error: Error) => {
     judge.violations.push({ rule: 'test', text: error.stack ?? error.message });
     return false;

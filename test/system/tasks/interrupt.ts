@@ -5,7 +5,7 @@ import type { Outcome } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import { until } from '../units/pair.ts';
 
-const recordPath = '/var/lib/heartbeat/procedure.json';
+export const recordPath: string = '/var/lib/heartbeat/procedure.json';
 
 export const hasRecord = (host: Host): boolean => host.read(recordPath) !== '';
 

@@ -192,7 +192,6 @@ export class KernelHost extends EventEmitter implements AnyHost {
     return (await this.read('/proc/net/fib_trie')).includes(`-- ${ipv4}\n`);
   }
 
-  /** Returns the daemon's status, if the daemon answers. */
   async status(): Promise<StatusReport | undefined> {
     const status = await ask(this.#plan.folder, 'status', {});
     return status.ok ? status.value : undefined;

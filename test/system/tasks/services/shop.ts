@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { AnyHost } from '../../hosts/any-host.ts';
 import { waitUntil } from '../../hosts/commands.ts';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
@@ -96,7 +97,7 @@ export async function isRefused(host: Host, words: readonly string[], code: stri
   return problem.fields;
 }
 
-export const configuration = (host: Host): Promise<string> => host.must(['crm', 'configure', 'show']);
+export const configuration = (host: AnyHost): Promise<string> => host.must(['crm', 'configure', 'show']);
 export const passiveHost = (site: Site): Host => site.peerOf(activeHost(site));
 
 export const property = async (host: Host, unit: string, name: string): Promise<string> =>
@@ -142,7 +143,7 @@ export async function uninterrupted(
 export const withSiteUp = (site: Site, work: () => Promise<unknown>): Promise<void> =>
   uninterrupted(activeHost(site), 'nginx', `http://${serviceAddress}/`, work);
 
-export async function reboot(host: Host): Promise<void> {
+export async function reboot(host: AnyHost): Promise<void> {
   await host.powerOff();
   await host.powerOn();
 }

@@ -1,6 +1,8 @@
 /** The two ways in which the pair ends a lost node. */
+
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { WitnessServer } from '../../../unit/io/witness/witness-server.ts';
 import type { KernelHost } from '../../hosts/kernels/host.ts';
 import type { KernelSite } from '../../hosts/kernels/site.ts';
 import { clientAddress } from '../../hosts/network.ts';
@@ -31,7 +33,10 @@ const witnessDeadtime: string = '12';
  * Writes what `pairbeat witness add --watchdog` writes, and restarts both hosts. That command restarts the running daemons,
  * which these hosts are too slow for.
  */
-export async function replaceStripWithWitness(site: KernelSite, deadtime: string = witnessDeadtime): Promise<void> {
+export async function replaceStripWithWitness(
+  site: KernelSite,
+  deadtime: string = witnessDeadtime,
+): Promise<WitnessServer> {
   const [node1] = site.hosts;
   const server = await startServer('etcd', clientAddress);
   const { addresses, name, credentialsDirectory } = await server.configurationFor('volume');
@@ -54,4 +59,5 @@ sync`;
   await node1.must(['crm', 'configure', 'property', 'stonith-enabled=true']);
   // Before the set-up, only node1 has the data.
   await node1.must(['pairbeat', 'move', node1.name]);
+  return server;
 }
