@@ -85,6 +85,11 @@ export class Network {
     return filter('no_udp', isDropping ? { forward: 'meta l4proto udp' } : {});
   }
 
+  /** Makes the switches drop this share of the UDP packets between the hosts, at random. */
+  loseUdp(percent: number): Promise<void> {
+    return filter('udp_loss', percent > 0 ? { forward: `meta l4proto udp numgen random mod 100 < ${percent}` } : {});
+  }
+
   /** Drops the UDP packets that the host's peer sends to it, as a provider's firewall does. Without a host, they pass again. */
   dropUdpTowards(host: Numbered | undefined): Promise<void> {
     return filter('no_udp', host === undefined ? {} : { forward: `oifname ${portsOf(host)} meta l4proto udp` });

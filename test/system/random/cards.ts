@@ -1,10 +1,12 @@
 /** Everything that a round can do to the pair. A new fault or command is one more card in this table. */
+import { createHash } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { AnyHost, AnySite } from '../hosts/any-host.ts';
 import { plugCord, pullCord } from '../hosts/cord.ts';
 import { Host, signal } from '../hosts/host.ts';
-import type { Link } from '../hosts/network.ts';
+import { type Link, links } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import { serviceAddress } from '../tasks/pair.ts';
 import { configuration, reboot } from '../tasks/services/shop.ts';
@@ -81,6 +83,14 @@ const killed = (pattern: RegExp): Fault => ({
   forces: 2,
 });
 
+const stalled = (pattern: RegExp): Fault => ({
+  fits: isProtected,
+  begin: (host) => send('SIGSTOP', [host], 'heartbeat', pattern),
+  repair: (host) => send('SIGCONT', [host], 'heartbeat', pattern),
+  strikes: 'host',
+  forces: 2,
+});
+
 const cable = (link: Link): Fault => ({
   begin: (host, { site }) => site.network.pull(host, link),
   repair: (host, { site }) => site.network.plug(host, link),
@@ -102,12 +112,27 @@ const silentSystemd: Fault<Site> = {
   strikes: 'host',
   noticeS: 30,
 };
+const daemon: RegExp = /heartbeat(\.js)?( |$)/;
+/** It takes the port during a restart, for longer than the interval of the unit's start limit. */
+const portHolder: string = `alarm 40; system "systemctl restart --no-block heartbeat";
+select undef, undef, undef, 0.01 until $port = IO::Socket::INET->new(LocalPort => 694, Proto => "udp"); sleep`;
 let follower: NodeJS.Timeout | undefined;
+let stopping: Promise<unknown>;
 
 const faults: Readonly<Record<string, Fault>> = {
   'power-cut': { begin: (host) => host.powerOff(), repair: (host) => host.powerOn(), weight: 5, ...lostHost },
   'pulled-cord': { begin: pullCord, repair: plugCord, ...lostHost },
   blackout: { begin: (_, { site }) => Promise.all(site.hosts.map(reboot)), strikes: 'both', forces: 4 },
+  'second-blackout': {
+    async begin(_, { site }) {
+      await Promise.all(site.hosts.map(reboot));
+      // The daemons are starting then.
+      await sleep(1500);
+      await Promise.all(site.hosts.map(reboot));
+    },
+    strikes: 'both',
+    forces: 6,
+  },
   reboot: { begin: (host) => void host.run(['systemctl', 'reboot']), weight: 4, ...lostHost },
   freeze: inNamespaces({
     fits: isProtected,
@@ -128,6 +153,35 @@ const faults: Readonly<Record<string, Fault>> = {
     begin: (host, { site }) => site.network.dropTowards(host),
     repair: (_, { site }) => site.network.dropTowards(undefined),
     forces: 2,
+  },
+  isolation: {
+    fits: isProtected,
+    begin: (host, { site }) => site.network.isolate(host),
+    repair: (_, { site }) => site.network.isolate(undefined),
+    ...lostHost,
+  },
+  'dead-switches': {
+    fits: isProtected,
+    begin: (_, { site }) =>
+      Promise.all(site.hosts.flatMap((host) => links.map((link) => site.network.pull(host, link)))),
+    repair: (_, { site }) =>
+      Promise.all(site.hosts.flatMap((host) => links.map((link) => site.network.plug(host, link)))),
+    strikes: 'both',
+    forces: 4,
+  },
+  'lossy-links': {
+    fits: isProtected,
+    begin: (_, { site }) => site.network.loseUdp(30),
+    repair: (_, { site }) => site.network.loseUdp(0),
+  },
+  'no-fragments': {
+    begin: (_, { site }) => site.network.dropFragments(true),
+    repair: (_, { site }) => site.network.dropFragments(false),
+  },
+  'slow-fencing': {
+    fits: ({ protection }) => protection === 'strip',
+    begin: (_, { site }) => Object.assign(site.strip, { delayMs: 4000 }),
+    repair: (_, { site }) => Object.assign(site.strip, { delayMs: 0 }),
   },
   'protection-away': {
     fits: isProtected,
@@ -200,9 +254,34 @@ const faults: Readonly<Record<string, Fault>> = {
       send('SIGKILL', [host], 'nginx');
     },
   }),
-  'killed-daemon': killed(/heartbeat(\.js)?( |$)/),
+  'killed-daemon': killed(daemon),
   'killed-agent-host': killed(/agent-host/),
   'killed-planner': { ...killed(/planner/), fits: isCrm },
+  'killed-processes': killed(/./),
+  'stalled-daemon': stalled(daemon),
+  'stalled-agent-host': stalled(/agent-host/),
+  'stalled-planner': { ...stalled(/planner/), fits: (plan) => isCrm(plan) && isProtected(plan) },
+  'stopped-daemon': {
+    begin(host) {
+      stopping = host.run(['systemctl', 'stop', 'heartbeat']);
+    },
+    repair: (host) => void stopping.then(() => host.run(['systemctl', 'start', 'heartbeat'])),
+    ...lostHost,
+  },
+  'taken-port': inNamespaces({
+    begin: (host) =>
+      void host.run([
+        'systemd-run',
+        '--collect',
+        '--expand-environment=no',
+        'perl',
+        '-MIO::Socket::INET',
+        '-e',
+        portHolder,
+      ]),
+    noticeS: 20,
+    ...lostHost,
+  }),
   'killed-nginx': { begin: (_, { site }) => send('SIGKILL', site.hosts, 'nginx'), forces: 1, noticeS: 10 },
   // Only a request finds it, and the pair with a volume has none.
   'hung-nginx': inNamespaces({ begin: (_, { site }) => send('SIGSTOP', site.hosts, 'nginx'), noticeS: 25 }),
@@ -262,6 +341,8 @@ const commands: Readonly<Record<string, Command>> = {
   },
   maintenance: { invoke: () => pairbeat('maintenance', 'on'), endsWith: 'pairbeat maintenance off', mayWait: true },
   cleanup: { invoke: () => pairbeat('cleanup'), forces: 2 },
+  refresh: { fits: isCrm, invoke: () => ({ argv: ['crm', 'resource', 'refresh'] }), forces: 2 },
+  reload: { invoke: () => pairbeat('reload') },
   restart: { invoke: () => ({ argv: ['systemctl', 'restart', 'heartbeat'] }), forces: 2 },
   'restart-in-place': { invoke: () => ({ argv: ['heartbeat', '-R'] }), forces: 1 },
   drill: { invoke: () => pairbeat('drill', '--yes'), forces: 4 },
@@ -274,6 +355,18 @@ const commands: Readonly<Record<string, Command>> = {
       argv: ['crm', 'node', 'attribute', 'node1', 'set', `round-${round}`, 'done'],
       promise: [`the commit of round ${round}`, (host) => isConfigured(host, `round-${round}=done`)],
     }),
+  },
+  // Even compressed, it is larger than one packet.
+  'large-commit': {
+    fits: isCrm,
+    invoke(_host, { promises }, round) {
+      promises.delete('the large commit');
+      const value = `x${createHash('shake256', { outputLength: 2000 }).update(String(round)).digest('hex')}`;
+      return {
+        argv: ['crm', 'node', 'attribute', 'node1', 'set', 'padding', value],
+        promise: ['the large commit', (host) => isConfigured(host, value)],
+      };
+    },
   },
   edit: {
     fits: having('files'),
