@@ -64,6 +64,8 @@ class Service {
   complainedUs: number = never;
   quietUs = 0;
   hasFled = false;
+  /** For each host, when the service last left it in a permitted recovery while it was sick. */
+  readonly rescuedUs: number[] = [never, never];
   /** For each machine, the node that `crm resource move` has chosen in its CIB. */
   readonly movedTo: (string | undefined)[] = [];
   /** The moves and fencings since `troubles` began, apart from forced ones. */
@@ -168,6 +170,7 @@ export class Moves implements Checker {
     }
     if (!departure.isForOther) countInFirstHour(world, service, serviceOf(world, group), what);
     if (!departure.isRecovery) return hasFled ? world.count('failback after a recovery move') : undefined;
+    if (isSick(world, holder)) service.rescuedUs[holder] = nowUs;
     service.surely = counted(surely, nowUs + lagUs, sinceUs - lagUs);
     service.knownTo = [world.machines[departure.fencedUs === undefined ? node : 1 - holder]!.daemon];
     world.count(service.surely.moves > 2 ? 'recovery move after a pause' : 'recovery move');
@@ -199,8 +202,11 @@ export class Moves implements Checker {
     // A sick host gives up all its services if one of them may move.
     const isWhole = isFencing || isSick(world, holder);
     const leaving = isWhole ? this.services.filter((each) => each.holder === holder) : [service];
-    departure.isPermitted ||= leaving.some(({ surely }) => nowUs >= pauseEndUs(surely));
-    departure.isForOther ||= leaving.length > 1 && nowUs < pauseEndUs(service.possibly);
+    // A service that is still starting there follows the others a moment later.
+    const follows =
+      isWhole && this.services.some((each) => each !== service && nowUs < each.rescuedUs[holder]! + usPerSecond);
+    departure.isPermitted ||= follows || leaving.some(({ surely }) => nowUs >= pauseEndUs(surely));
+    departure.isForOther ||= (follows || leaving.length > 1) && nowUs < pauseEndUs(service.possibly);
     const mayFailBack =
       (setup.autoFailback || setup.crm) && service.surely.moves < 2 && this.#mayBeFailback(world, at, holder);
     // In crm mode, a failed stop is fenced whatever the count.

@@ -16,6 +16,10 @@ it('counts one move if the daemon of a sick host restarts between the verdict an
   expect(runComplaints(complaintsPlan(300_523_167, false)).violation).toBeUndefined();
 });
 
+it('lets a paused service follow the others from a sick host on which it was still starting', () => {
+  expect(runComplaints(complaintsPlan(300_603_796, false)).violation).toBeUndefined();
+});
+
 describe.each([false, true])('a sick host that boots within the deadtime after its reset (crm: %s)', (isCrm) => {
   /** Returns the nodes that start the address after the reset, in their order. */
   function startsAfterReset(losesPowerAfterUs?: number): string[] {
