@@ -8,13 +8,13 @@ import { firstAnswerOf } from '../system/first-pair/client.ts';
 import { enterHosts } from '../system/hosts/enter.ts';
 import type { Host } from '../system/hosts/host.ts';
 import type { Site } from '../system/hosts/site.ts';
+import { startSiteWitness } from '../system/hosts/witness.ts';
 import { until } from '../system/postgresql/database.ts';
 import { serviceAddress as databaseAddress } from '../system/postgresql/pair.ts';
 import { addToHaCf, attachWatchdogs } from '../system/postgresql/witness.ts';
-import { addFenceDevice, addPostgresql } from '../system/power-cuts/pair.ts';
-import { installHosts, packages, untilHealthy, webAddress } from '../system/sick-hosts/pair.ts';
+import { addFenceDevice, addPostgresql } from '../system/tasks/database-pair.ts';
+import { installHosts, packages, untilHealthy, webAddress } from '../system/tasks/web-pair.ts';
 import { pairbeat } from '../system/units/pair.ts';
-import { startWeekWitness } from '../system/week/witness.ts';
 import { nowMs } from './databases/contender.ts';
 import { Writer } from './databases/writer.ts';
 import { assertKept, gather, restMs, watchdogSeconds } from './init-pair.ts';
@@ -59,7 +59,7 @@ async function measure(site: Site, title: string, writer?: Writer): Promise<Reco
 }
 
 async function replaceDeviceByWitness(site: Site, watchdog: string): Promise<void> {
-  const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
+  const { argv, input = '' } = (await startSiteWitness(site, 'etcd')).add;
   await addToHaCf(site, watchdog);
   await untilHealthy(site);
   for (const host of site.hosts) await host.must(argv, { input });

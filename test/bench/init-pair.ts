@@ -5,7 +5,7 @@ import type { Host } from '../system/hosts/host.ts';
 import type { Site } from '../system/hosts/site.ts';
 import { queryWhenAdmitted } from '../system/postgresql/database.ts';
 import { serviceAddress as databaseAddress } from '../system/postgresql/pair.ts';
-import { untilHealthy, webAddress } from '../system/sick-hosts/pair.ts';
+import { untilHealthy, webAddress } from '../system/tasks/web-pair.ts';
 import { canFailOver, pairbeat } from '../system/units/pair.ts';
 import type { Writer } from './databases/writer.ts';
 

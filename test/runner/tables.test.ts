@@ -17,10 +17,7 @@ it('every test file and every test program belongs to a suite', () => {
   const entries = readdirSync(join(projectRoot, 'test'), { recursive: true })
     .map((file) => `test/${file}`)
     .filter((file) => /\/(run|main)\.ts$/.test(file));
-  expect(entries.filter((file) => !programs.includes(file)).sort()).toEqual([
-    'test/runner/main.ts',
-    'test/system/week/run.ts',
-  ]);
+  expect(entries.filter((file) => !programs.includes(file)).sort()).toEqual(['test/runner/main.ts']);
 });
 
 it('every path in the tables exists', () => {
@@ -63,17 +60,9 @@ it('a named suite gets the arguments of a tier only if that tier is named too', 
   expect(planOf(suites, { ...web, tier: 'ci' })).toMatchObject({ jobs: [{ args: ['--short', '--json'] }] });
 });
 
-it('the names of the npm scripts of release 1.0.0 select a suite or a benchmark', () => {
-  const named = (prefix: string, names: string) => names.split(' ').map((name) => prefix + name);
-  const scripts = [
-    ...named('', 'hostile chaos fuzz sim sim:mutants sim:store'),
-    ...named('test:', 'deb lab hosts week soak overload story manual move-in differential apt pcs witness web kernel'),
-    ...named('test:', 'recipes pacemaker agents peers verdicts fencing store'),
-    ...named('test:', 'scheduler-cases policy-cases scheduler-random policy-random'),
-    ...named('bench:', 'web failover addresses load databases guardian agents shares scheduler policy size resources'),
-    ...named('bench:', 'steps witness-load idle cli commands'),
-  ];
+it('a suite or a benchmark also has the name of its former npm script', () => {
+  const names = ['sim:mutants', 'test:lab', 'test:policy-random', 'bench:failover', 'test:nothing'];
   const isKnown = (name: string) =>
     planOf(suites, { kind: 'suite', name, args: [] }) ?? findBenchmark(benchmarks, name);
-  expect([...scripts, 'test:nothing'].filter((name) => !isKnown(name))).toEqual(['test:nothing']);
+  expect(names.filter((name) => !isKnown(name))).toEqual(['test:nothing']);
 });

@@ -1,4 +1,4 @@
-/** The dimensions of the recovery matrix, which the simulator and the bad week both run. */
+/** The dimensions of the recovery matrix, which the simulator runs. */
 
 export const states = [
   'healthy',

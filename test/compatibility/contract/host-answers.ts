@@ -7,7 +7,7 @@ import { enterHosts } from '../../system/hosts/enter.ts';
 import type { Site } from '../../system/hosts/site.ts';
 import { reportStory, type Story } from '../../system/hosts/steps.ts';
 import { serviceAddress } from '../../system/postgresql/pair.ts';
-import { addFenceDevice, install, packages } from '../../system/power-cuts/pair.ts';
+import { addFenceDevice, install, packages } from '../../system/tasks/database-pair.ts';
 import { webPassword } from './caller.ts';
 import { type Fact, fieldFacts, formatFacts, missingFrom } from './facts.ts';
 import { factsFile, frozenFacts, isAtLeast, type Release, releases } from './releases.ts';

@@ -13,7 +13,14 @@ import { Database, until } from '../../system/postgresql/database.ts';
 import { cutAllPower, cutReplication, restoreReplication } from '../../system/postgresql/faults.ts';
 import { dataDirectoryOf, sql } from '../../system/postgresql/pair.ts';
 import { attachWatchdogs } from '../../system/postgresql/witness.ts';
-import { addFenceDevice, addPostgresql, bothReturn, init, install, packages } from '../../system/power-cuts/pair.ts';
+import {
+  addFenceDevice,
+  addPostgresql,
+  bothReturn,
+  init,
+  install,
+  packages,
+} from '../../system/tasks/database-pair.ts';
 import { acceptDataAndRehearsal, failStart, performTasks, taskRecords } from './host-tasks.ts';
 import { isAtLeast, packStoredFiles, type Release, releases } from './releases.ts';
 

@@ -14,7 +14,6 @@ import { enterLab } from '../../../src/demo/lab/enter.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { createLab, type Lab, type LabOptions } from '../../../src/demo/lab/lab.ts';
 import { productFile } from '../../../src/io/system/product-files.ts';
-import { wholeNumber } from '../../system/week/run.ts';
 import { type Fact, formatFacts, missingFrom } from './facts.ts';
 import {
   factsFile,
@@ -50,7 +49,7 @@ const command = new Command('npm run contract:record --')
   .addArgument(new Argument('<release>').choices(releases))
   .argument('[folder]', 'a built copy of the release', (folder) => resolve(folder), productFile('.'))
   .addOption(new Option('--only <parts...>', 'record only these parts').choices(parts).default(parts))
-  .option('--runs <count>', 'freeze only the facts of so many runs, because some depend on timing', wholeNumber, 3)
+  .option('--runs <count>', 'freeze only the facts of so many runs, because some depend on timing', Number, 3)
   .parse();
 const [release, root] = command.processedArgs as [Release, string];
 const { only, runs } = command.opts<{ readonly only: readonly string[]; readonly runs: number }>();

@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { waitUntil } from '../../system/hosts/commands.ts';
 import type { Host } from '../../system/hosts/host.ts';
 import type { Site } from '../../system/hosts/site.ts';
-import type { WeekWitness } from '../../system/week/pair.ts';
+import type { SiteWitness } from '../../system/hosts/witness.ts';
 
 export const gateway: string = '10.7.7.254';
 export const setupMs: number = 180_000;
@@ -45,7 +45,7 @@ export async function startPairbeat(
   site: Site,
   { addresses, routes }: Service,
   isCrm: boolean,
-  witness: WeekWitness | undefined,
+  witness: SiteWitness | undefined,
 ): Promise<void> {
   const timing = ['keepalive 500ms', 'warntime 5', 'deadtime 10', 'initdead 30', 'realtime off'];
   site.configure([...timing, 'bcast lan', isCrm ? 'crm respawn' : 'auto_failback off']);

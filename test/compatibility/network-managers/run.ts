@@ -10,7 +10,7 @@ import type { Host } from '../../system/hosts/host.ts';
 import { switchOf } from '../../system/hosts/network.ts';
 import type { Site } from '../../system/hosts/site.ts';
 import { reportSteps, type Step } from '../../system/hosts/steps.ts';
-import { startWeekWitness } from '../../system/week/witness.ts';
+import { startSiteWitness } from '../../system/hosts/witness.ts';
 import { managers, perform, startManager } from './managers.ts';
 import {
   gateway,
@@ -57,7 +57,7 @@ const timeText = (ms: number | undefined): string =>
 async function runTrial(site: Site, { name, manager, isCrm, hasWitness }: Trial): Promise<void> {
   // Without a watchdog, a witness protects only a pair that has nothing but addresses.
   const [ours, theirs] = [serviceOf(120, !hasWitness), serviceOf(130, !hasWitness)];
-  const witness = hasWitness ? await startWeekWitness(site, 'qnetd') : undefined;
+  const witness = hasWitness ? await startSiteWitness(site, 'qnetd') : undefined;
   const untilServed = (product: string, service: Service): Promise<void> =>
     waitUntil(`${product} serves`, setupMs, async () => (await serverOf(site, service)) !== undefined);
   const restartKeepalived = async (): Promise<void> => {

@@ -7,9 +7,9 @@ import { boot } from '../first-pair/hosts.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportSteps, type Step } from '../hosts/steps.ts';
+import { startSiteWitness } from '../hosts/witness.ts';
 import { until } from '../postgresql/database.ts';
-import { addPostgresql, bothReturn, init, install, packages, shopRunsOnce } from '../power-cuts/pair.ts';
-import { startWeekWitness } from '../week/witness.ts';
+import { addPostgresql, bothReturn, init, install, packages, shopRunsOnce } from '../tasks/database-pair.ts';
 import { lostAfter } from './cut.ts';
 
 const state: string = '/var/lib/heartbeat';
@@ -73,7 +73,7 @@ async function inHaresourcesMode(site: Site): Promise<Step[]> {
   const split = JSON.stringify({ groups: [`${address}/24/eth0`], bootId: 'earlier' });
   await createDurableFiles(node1.path(state)).write('split.json', Buffer.from(split));
   await site.both((host) => host.must(['systemctl', 'start', 'heartbeat']));
-  const { add } = await startWeekWitness(site, 'etcd');
+  const { add } = await startSiteWitness(site, 'etcd');
   const addWitness = add.argv.filter((word) => word !== '--local');
   return [
     step('pairbeat standby is not done while the disk of the peer hangs', `node2:${state}/standby.json`, async () => {

@@ -6,7 +6,7 @@ import { checkAnswer } from '../../compatibility/contract/stories.ts';
 import type { Host } from '../hosts/host.ts';
 import { Database, queryWhenAdmitted } from '../postgresql/database.ts';
 import { cutAllPower } from '../postgresql/faults.ts';
-import { bothReturn } from '../power-cuts/pair.ts';
+import { bothReturn } from '../tasks/database-pair.ts';
 import { untilEnded } from '../tasks/interrupt.ts';
 import { assertOneEvent, mailsOf, untilMail } from '../tasks/mail-sink.ts';
 import { activeHost, isServed, serviceAddress } from '../tasks/pair.ts';

@@ -10,7 +10,7 @@ import { run } from '../hosts/commands.ts';
 import { clientAddress } from '../hosts/network.ts';
 import { Database } from '../postgresql/database.ts';
 import { sql } from '../postgresql/pair.ts';
-import { addPostgresql } from '../power-cuts/pair.ts';
+import { addPostgresql } from '../tasks/database-pair.ts';
 import { redfishOf } from '../tasks/fencing/devices.ts';
 import { activeHost, initPair, isServed, serviceAddress } from '../tasks/pair.ts';
 import { checkDissolved } from '../tasks/services/dissolve.ts';

@@ -3,7 +3,7 @@ import { keepStoredFiles } from '../../compatibility/contract/stories.ts';
 import { exitCode } from '../../support/results.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import { reportSteps, type Step } from '../hosts/steps.ts';
-import { keepEvidence } from '../power-cuts/pair.ts';
+import { keepEvidence } from '../tasks/database-pair.ts';
 import { startSink } from '../tasks/mail-sink.ts';
 import * as events from './events.ts';
 import * as features from './features.ts';

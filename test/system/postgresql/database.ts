@@ -6,7 +6,7 @@ import type { StatusReport } from '../../../src/protocol/status.ts';
 import { waitUntil } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
-import type { WeekWitness } from '../week/pair.ts';
+import type { SiteWitness } from '../hosts/witness.ts';
 import { Clients } from './clients.ts';
 import { lostWrites, type Write, wereBothWritable } from './judge.ts';
 import { patienceMs, serviceAddress } from './pair.ts';
@@ -42,10 +42,10 @@ export async function queryWhenAdmitted({ name, address }: Host, statement: stri
 export class Database {
   readonly site: Site;
   readonly clients: Clients;
-  readonly witness: WeekWitness | undefined;
+  readonly witness: SiteWitness | undefined;
   #parameters: Readonly<Record<string, string>> = {};
 
-  constructor(site: Site, witness: WeekWitness | undefined) {
+  constructor(site: Site, witness: SiteWitness | undefined) {
     this.witness = witness;
     this.site = site;
     this.clients = new Clients(site.hosts);

@@ -7,8 +7,8 @@ import { projectRoot } from '../../support/project-root.ts';
 import { must } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
-import type { WeekWitness } from '../week/pair.ts';
-import { startWeekWitness } from '../week/witness.ts';
+import type { SiteWitness } from '../hosts/witness.ts';
+import { startSiteWitness } from '../hosts/witness.ts';
 import { startPair } from './pair.ts';
 
 const device: string = '/var/lib/watchdog';
@@ -67,9 +67,9 @@ export async function addToHaCf({ hosts }: Site, line: string): Promise<void> {
 }
 
 /** The server and the FIFOs end with the lab. */
-export async function startPairWithWitness(site: Site): Promise<WeekWitness> {
+export async function startPairWithWitness(site: Site): Promise<SiteWitness> {
   const watchdog = await attachWatchdogs(site);
-  const witness = await startWeekWitness(site, 'etcd');
+  const witness = await startSiteWitness(site, 'etcd');
   const { argv, input = '' } = witness.add;
   await startPair(site, 'property stonith-enabled=false\n', [watchdog]);
   for (const host of site.hosts) await host.must(argv, { input });

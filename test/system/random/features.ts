@@ -10,15 +10,15 @@ import type { Feature, Pair } from '../every-feature/pair.ts';
 import { createContainer, installProject, projectFile } from '../every-feature/project.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
+import { startSiteWitness } from '../hosts/witness.ts';
 import { schema } from '../postgresql/clients.ts';
 import { createCluster, serviceAddress as databaseAddress, sql } from '../postgresql/pair.ts';
 import { addToHaCf, attachWatchdogs } from '../postgresql/witness.ts';
-import { untilHealthy } from '../sick-hosts/pair.ts';
 import { imitateServer } from '../tasks/cord/pair.ts';
 import { startSink } from '../tasks/mail-sink.ts';
 import { addStrip, initPair, serviceAddress } from '../tasks/pair.ts';
 import { resetHosts, shopUrl, task } from '../tasks/services/shop.ts';
-import { startWeekWitness } from '../week/witness.ts';
+import { untilHealthy } from '../tasks/web-pair.ts';
 import type { PairPlan, RandomPair, Service } from './pair.ts';
 
 interface FeatureCard extends Pick<Feature, 'add'>, Partial<Pick<Feature, 'works'>> {
@@ -117,7 +117,7 @@ async function protect(
     return undefined;
   }
   await addToHaCf(site, watchdog);
-  const witness = await startWeekWitness(site, protection);
+  const witness = await startSiteWitness(site, protection);
   const { argv, input = '' } = witness.add;
   for (const host of site.hosts) await host.must(argv, { input });
   return witness.server;

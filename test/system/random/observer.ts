@@ -1,7 +1,7 @@
 /** Watches the pair from outside during one round: what the clients get, what each host runs, and what each status claims. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AnyHost } from '../hosts/any-host.ts';
-import { isExpected } from '../sick-hosts/pair.ts';
+import { isExpected } from '../tasks/web-pair.ts';
 import type { RandomPair, Service } from './pair.ts';
 
 export interface Claim {

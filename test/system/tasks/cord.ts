@@ -7,11 +7,11 @@ import { enterHosts } from '../hosts/enter.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
 import type { WitnessKind } from '../lab/witness/server.ts';
 import { Database, type Roles, until } from '../postgresql/database.ts';
-import { untilHealthy, webAddress } from '../sick-hosts/pair.ts';
 import { pairbeat, statusOn } from '../units/pair.ts';
 import { addWitness, makePair, packages, removeWitness } from './cord/pair.ts';
 import { addStripAgent, startStrip } from './fencing/strip.ts';
 import { printState } from './pair.ts';
+import { untilHealthy, webAddress } from './web-pair.ts';
 
 const gap: RegExp = /loses its power/;
 

@@ -10,12 +10,12 @@ import { enterHosts } from '../hosts/enter.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
+import { startSiteWitness } from '../hosts/witness.ts';
 import type { Database } from '../postgresql/database.ts';
 import { configFolderOf, serviceAddress as databaseAddress, fencing, sql, startPair } from '../postgresql/pair.ts';
 import { addDatabase } from '../postgresql/set-up.ts';
 import { attachWatchdogs } from '../postgresql/witness.ts';
 import { pairbeat, statusOn, systemctl, until } from '../units/pair.ts';
-import { startWeekWitness } from '../week/witness.ts';
 import { countSteps, hasRecord, pressCtrlC } from './interrupt.ts';
 import { basePackages, isProtected, isServed, printState, serviceAddress } from './pair.ts';
 import { cloneOnto, installHosts, keepOldHost, password, readdress, shell, sshKey, wipe } from './replace-hosts.ts';
@@ -214,7 +214,7 @@ const stories: Readonly<Record<string, (site: Site, node1: Host, node2: Host) =>
       'a pair has etcd, watchdogs and broadcast links': async () => {
         const watchdog = await attachWatchdogs(site);
         await installHosts(site);
-        const witness = await startWeekWitness(site, 'etcd');
+        const witness = await startSiteWitness(site, 'etcd');
         const address = `primitive address IPaddr2 params ip=${serviceAddress}\nlocation first address 100: node1`;
         await startPair(site, `property stonith-enabled=false\n${address}\n`, [watchdog]);
         for (const host of site.hosts) await host.must(witness.add.argv, { input: witness.add.input ?? '' });

@@ -16,8 +16,8 @@ import { becomeActive, recoversWithoutFindings, reports } from '../postgresql/op
 import { BackupPage } from '../postgresql/operation/pgbackrest.ts';
 import { createCluster, dumpLogs, serviceAddress, sql } from '../postgresql/pair.ts';
 import { queryAt } from '../postgresql/session.ts';
-import { addPostgresql } from '../power-cuts/pair.ts';
 import { InitPage } from '../recipes/init-page.ts';
+import { addPostgresql } from './database-pair.ts';
 import { addStrip, basePackages, initPair, isServed } from './pair.ts';
 
 const packages: readonly string[] = [...basePackages, 'postgresql', 'pgbackrest', 'locales'];

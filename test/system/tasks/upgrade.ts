@@ -11,13 +11,13 @@ import { earlierPackage, enterHosts } from '../hosts/enter.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
+import { startSiteWitness } from '../hosts/witness.ts';
 import { patienceMs } from '../postgresql/pair.ts';
 import { addToHaCf, attachWatchdogs } from '../postgresql/witness.ts';
-import { reasonsOn, untilHealthy } from '../sick-hosts/pair.ts';
 import { pairbeat, prepare, removePair, statusOn, systemctl, until } from '../units/pair.ts';
-import { startWeekWitness } from '../week/witness.ts';
 import { addStrip, basePackages, printState, serviceAddress } from './pair.ts';
 import { assertNewPairHas, assertRefused, finishUpgrade, removeDropIns, traitsOf } from './upgraded.ts';
+import { reasonsOn, untilHealthy } from './web-pair.ts';
 
 const pairs: readonly string[] = [
   'crm',
@@ -62,7 +62,7 @@ async function setUp(site: Site, pair: string, previous: string): Promise<void> 
   await site.install(previous);
   await init(site, pair);
   if (watchdog) {
-    const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
+    const { argv, input = '' } = (await startSiteWitness(site, 'etcd')).add;
     await addToHaCf(site, watchdog);
     for (const host of site.hosts) await host.must(argv, { input });
   } else await (pair.startsWith('crm') ? addStrip(site) : addToHaCf(site, 'stonith_host * fence_strip delay=0'));

@@ -1,7 +1,7 @@
 /** A real witness at the client's address, and the words with which `pairbeat add witness` adds it. */
 import type { AnySite } from '../hosts/any-host.ts';
+import { startSiteWitness } from '../hosts/witness.ts';
 import type { WitnessKind } from '../lab/witness/server.ts';
-import { startWeekWitness } from '../week/witness.ts';
 
 export interface TestedWitness {
   readonly words: readonly string[];
@@ -9,7 +9,7 @@ export interface TestedWitness {
 }
 
 export async function startWitness(site: AnySite, kind: WitnessKind): Promise<TestedWitness> {
-  const { argv, input = '' } = (await startWeekWitness(site, kind)).add;
+  const { argv, input = '' } = (await startSiteWitness(site, kind)).add;
   // The shared files of both kinds have the same names.
   const [node1] = site.hosts;
   const folder = `/root/${kind}`;

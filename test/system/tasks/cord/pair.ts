@@ -3,11 +3,11 @@ import type { AnyHost } from '../../hosts/any-host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { WitnessKind } from '../../lab/witness/server.ts';
 import { addToHaCf, attachWatchdogs } from '../../postgresql/witness.ts';
-import { addPostgresql } from '../../power-cuts/pair.ts';
-import { packages as databasePackages, installHosts, untilHealthy, webAddress } from '../../sick-hosts/pair.ts';
 import { pairbeat } from '../../units/pair.ts';
+import { addPostgresql } from '../database-pair.ts';
 import { bmcOf, giveFirmware, ipmiPassword, startBmcs } from '../fencing/devices.ts';
 import { stripPackages } from '../fencing/strip.ts';
+import { packages as databasePackages, installHosts, untilHealthy, webAddress } from '../web-pair.ts';
 import { startWitness } from '../witness-server.ts';
 
 export const packages: readonly string[] = [

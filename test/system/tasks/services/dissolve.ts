@@ -5,9 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
+import { startSiteWitness } from '../../hosts/witness.ts';
 import { attachWatchdogs } from '../../postgresql/witness.ts';
 import { canFailOver, pairbeat, systemctl, until } from '../../units/pair.ts';
-import { startWeekWitness } from '../../week/witness.ts';
 import { untilEnded } from '../interrupt.ts';
 import { addStrip, isProtected, serviceAddress } from '../pair.ts';
 import {
@@ -55,7 +55,7 @@ function dissolve(site: Site): Story {
       await site.both((host) => systemctl(host, 'restart', 'heartbeat'));
       await canFailOver(node1);
       await addStrip(site);
-      const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
+      const { argv, input = '' } = (await startSiteWitness(site, 'etcd')).add;
       for (const host of site.hosts) await host.must(argv, { input });
       await isProtected(node1);
       assert.match(`${await ufw('status')}`, /Pairbeat|694/);

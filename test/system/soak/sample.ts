@@ -1,9 +1,16 @@
 /** Measures what a node uses, from its kernel and its file systems. */
 import { lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Host, textOf } from '../../hosts/host.ts';
-import { type Program, programs } from '../events.ts';
-import { processOf } from '../observer.ts';
+import { type Host, textOf } from '../hosts/host.ts';
+
+export const programs = ['daemon', 'agent-host', 'planner'] as const;
+export type Program = (typeof programs)[number];
+
+const commandOf: Readonly<Record<Program, RegExp>> = {
+  daemon: /node .*\/heartbeat(\.js)? -f$/,
+  'agent-host': /node .*\/agent-host\.js /,
+  planner: /node .*\/planner\.js /,
+};
 
 export interface ProcessSample {
   readonly program: Program;
@@ -35,20 +42,21 @@ export interface NodeSample {
 
 export interface Sample {
   readonly seconds: number;
-  /** The number of events that have run. */
-  readonly events: number;
-  readonly half: 1 | 2;
+  readonly rounds: number;
   readonly nodes: readonly NodeSample[];
 }
 
 const ticksPerSecond = 100;
 
 export function sampleNode(host: Host, boot: number): NodeSample {
+  const processes = host.processesOf('heartbeat.service');
+  const pidOf = (program: Program): number | undefined =>
+    processes.find(({ command }) => commandOf[program].test(command))?.pid;
   return {
     node: host.name,
     boot,
-    processes: programs.flatMap((program) => sampleProcess(program, processOf(host, program)?.pid) ?? []),
-    processCount: host.processesOf('heartbeat.service').length,
+    processes: programs.flatMap((program) => sampleProcess(program, pidOf(program)) ?? []),
+    processCount: processes.length,
     stateKiB: diskUseKiB(host.path('/var/lib/heartbeat'), 'journal'),
     journalKiB: diskUseKiB(host.path('/var/lib/heartbeat/journal')),
     runKiB: diskUseKiB(host.path('/run'), 'log'),

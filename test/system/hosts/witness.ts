@@ -1,16 +1,30 @@
-/** The witness of a bad week: a real server with TLS at the client's address, and the commands that add it to a node. */
+/** A real witness server with TLS at the client's address, and the commands that add it to a node. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { WitnessConfiguration } from '../../../src/core/config/runtime/witness.ts';
-import type { AnyHost, AnySite } from '../hosts/any-host.ts';
-import { must } from '../hosts/commands.ts';
-import { clientAddress } from '../hosts/network.ts';
+import type { WitnessServer } from '../../unit/io/witness/witness-server.ts';
 import { startServer, type WitnessKind } from '../lab/witness/server.ts';
-import type { Command, WeekWitness } from './pair.ts';
+import type { AnyHost, AnySite } from './any-host.ts';
+import { must } from './commands.ts';
+import { clientAddress } from './network.ts';
 
-export async function startWeekWitness(site: AnySite, kind: WitnessKind): Promise<WeekWitness> {
+interface Command {
+  readonly argv: readonly string[];
+  readonly input?: string;
+}
+
+export interface SiteWitness {
+  readonly server: WitnessServer;
+  /** The hosts have no ssh, so each command changes one node. */
+  readonly add: Command;
+  readonly remove: Command;
+  readonly cutFrom: (host: AnyHost) => Promise<void>;
+  readonly reconnect: () => Promise<void>;
+}
+
+export async function startSiteWitness(site: AnySite, kind: WitnessKind): Promise<SiteWitness> {
   const server = await startServer(kind, clientAddress);
-  const configuration = await server.configurationFor('week');
+  const configuration = await server.configurationFor('pair');
   const port = configuration.addresses[0]!.split(':').at(-1)!;
   return {
     server,

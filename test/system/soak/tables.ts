@@ -8,9 +8,9 @@ const minutes = (seconds: number): string => (seconds / 60).toFixed(1);
 const mib = (kiB: number): string => (kiB / 1024).toFixed(2);
 
 /** Returns a table of the processes, and one of the disk use. */
-export function sampleTables(samples: readonly Sample[]): string {
+function sampleTables(samples: readonly Sample[]): string {
   const ofNodes = samples
-    .flatMap(({ seconds, events, nodes }) => nodes.map((node) => ({ ...node, when: [minutes(seconds), events] })))
+    .flatMap(({ seconds, rounds, nodes }) => nodes.map((node) => ({ ...node, when: [minutes(seconds), rounds] })))
     .sort((one, other) => one.node.localeCompare(other.node));
   const processes = ofNodes.flatMap(({ node, when, processes }) =>
     processes.map(({ program, ageSeconds, pssKiB, anonymousKiB, descriptors, threads }): Row => {
@@ -23,16 +23,16 @@ export function sampleTables(samples: readonly Sample[]): string {
   });
   return [
     table(
-      ['process', 'minute', 'events', 'age (min)', 'PSS (MiB)', 'anonymous (MiB)', 'descriptors', 'threads'],
+      ['process', 'minute', 'rounds', 'age (min)', 'PSS (MiB)', 'anonymous (MiB)', 'descriptors', 'threads'],
       processes,
     ),
-    table(['disk (MiB)', 'minute', 'events', 'state', 'journal', '/run', 'logs'], disks),
+    table(['disk (MiB)', 'minute', 'rounds', 'state', 'journal', '/run', 'logs'], disks),
   ].join('\n\n');
 }
 
-/** Returns the start, the first sample of the second half and the latest sample, and the trends so far. */
+/** Returns the first and the last sample, and the trends. */
 export function summaryOf(samples: readonly Sample[]): string {
-  const marks = [samples[0], samples.find(({ half }) => half === 2), samples.at(-1)];
+  const marks = [samples[0], samples.at(-1)];
   const trends = trendsOf(samples).map(({ subject, samples, rise, allowed }) => [
     subject,
     samples,
@@ -41,18 +41,8 @@ export function summaryOf(samples: readonly Sample[]): string {
   ]);
   return [
     sampleTables(samples.filter((sample) => marks.includes(sample))),
-    table(['second half', 'samples', 'rise', 'allowed'], trends),
+    table(['subject', 'samples', 'rise', 'allowed'], trends),
   ].join('\n\n');
-}
-
-/** Returns one line for each node. */
-export function progressLines({ seconds, nodes }: Sample): string[] {
-  return nodes.map(({ node, processes, stateKiB, journalKiB }) => {
-    const sum = (measure: 'pssKiB' | 'descriptors'): number =>
-      processes.reduce((total, one) => total + one[measure], 0);
-    const use = `PSS ${mib(sum('pssKiB'))} MiB, ${sum('descriptors')} descriptors, state ${mib(stateKiB + journalKiB)} MiB`;
-    return `minute ${minutes(seconds)}, ${node}: ${use}`;
-  });
 }
 
 function table(head: Row, body: readonly Row[]): string {

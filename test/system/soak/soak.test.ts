@@ -2,23 +2,20 @@ import { randomBytes } from 'node:crypto';
 import { closeSync, mkdirSync, openSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryDirectory } from '../../../support/temporary-directory.ts';
-import { drawEvents } from '../draw.ts';
-import { describeEvent, programs } from '../events.ts';
-import { leavesProcessesRunning } from './gentle-events.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { findGrowth, journalLimitKiB } from './growth.ts';
-import { diskUseKiB, type NodeSample, type ProcessSample, type Sample, sampleProcess } from './sample.ts';
+import { diskUseKiB, type NodeSample, type ProcessSample, programs, type Sample, sampleProcess } from './sample.ts';
 
 type Change<Of> = (index: number) => Partial<Of>;
 
-/** Forty samples of the second half. The changes apply to the daemon and to its node. */
+/** Forty samples. The changes apply to the daemon and to its node. */
 function samplesWith(ofDaemon: Change<ProcessSample>, ofNode: Change<NodeSample> = () => ({})): Sample[] {
   return Array.from({ length: 40 }, (_, index) => {
     const flat = { pid: 7, ageSeconds: index, pssKiB: 30_000, anonymousKiB: 20_000, descriptors: 30, threads: 7 };
     const processes = programs.map((program) => ({ program, ...flat, ...(program === 'daemon' && ofDaemon(index)) }));
     const disk = { stateKiB: 500, journalKiB: 1000 * index, runKiB: 100, logsKiB: 1000 * index };
     const node = { node: 'node1', boot: 0, processes, processCount: 3, ...disk, ...ofNode(index) };
-    return { seconds: 60 * index, events: index, half: 2, nodes: [node] };
+    return { seconds: 60 * index, rounds: index, nodes: [node] };
   });
 }
 
@@ -72,14 +69,6 @@ it.each([
 it('fails if no process has lived long enough to show a leak', () => {
   const restarting = samplesWith((index) => ({ pid: Math.floor(index / 5) }));
   expect(findGrowth(restarting)[0]).toContain('node1 daemon anonymousKiB cannot be judged');
-});
-
-it('keeps every event that ends a process out of the second half', () => {
-  const events = drawEvents(1);
-  const gentle = Array.from({ length: 2000 }, () => events.next().value).filter(leavesProcessesRunning);
-  expect(new Set(gentle.map(({ kind }) => kind))).toEqual(new Set(['action', 'accident', 'failure', 'maintenance']));
-  const fatal = /kill|stall|reboot|restart|split|short-hang|: stop on|its (stop|demote)/;
-  expect(gentle.map(describeEvent).filter((text) => fatal.test(text))).toEqual([]);
 });
 
 it('measures the descriptors and the memory of a real process', () => {

@@ -1,6 +1,5 @@
 /** Decides from the samples of a soak whether something grows. */
-import { programs } from '../events.ts';
-import type { NodeSample, Sample } from './sample.ts';
+import { type NodeSample, programs, type Sample } from './sample.ts';
 
 export interface Trend {
   /** For example "node1 daemon descriptors". */
@@ -42,12 +41,12 @@ export function riseOf(values: readonly number[]): number | undefined {
   );
 }
 
-/** Returns the trends of the second half. If an overload has restarted a process or a host, its longest run counts. */
+/** If an overload has restarted a process or a host, its longest run counts. */
 export function trendsOf(samples: readonly Sample[]): Trend[] {
-  const late = samples.filter(({ half }) => half === 2).flatMap(({ nodes }) => nodes);
+  const all = samples.flatMap(({ nodes }) => nodes);
   const names = samples[0]?.nodes.map(({ node }) => node) ?? [];
   return names.flatMap((name) => {
-    const ofNode = late.filter(({ node }) => node === name);
+    const ofNode = all.filter(({ node }) => node === name);
     return [
       ...programs.flatMap((program) => {
         const ofProgram = ofNode.flatMap(({ processes }) => processes.filter((one) => one.program === program));
