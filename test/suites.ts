@@ -167,7 +167,7 @@ export const suites: readonly Suite[] = [
     program: resumable('system/lab/run.ts'),
     args: { ci: ['--slice', '--jobs', '2'], gate: [] },
     needs: ['namespaces'],
-    someNeed: ['utilities', 'agents', 'witnesses', 'heartbeat'],
+    someNeed: ['utilities', 'agents', 'witnesses', 'heartbeat', 'faketime'],
     load: 'waits',
   },
   {
@@ -855,15 +855,6 @@ export const suites: readonly Suite[] = [
     tier: 'rotation',
     program: resumable('system/lab/hostile/main.ts'),
     needs: ['namespaces'],
-    load: 'alone',
-  },
-  {
-    name: 'chaos',
-    purpose: 'Real daemons under random faults',
-    tier: 'rotation',
-    program: program('system/chaos/main.ts'),
-    needs: ['namespaces'],
-    someNeed: ['agents'],
     load: 'alone',
   },
   {

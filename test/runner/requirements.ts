@@ -1,6 +1,7 @@
 /** What suites and benchmarks need of the machine, and how the runner finds out whether it is there. */
 
 import { spawnSync } from 'node:child_process';
+import { machine } from 'node:os';
 import { findCommand } from '../../src/demo/lab/enter.ts';
 import {
   firstStableRelease,
@@ -143,6 +144,10 @@ const table = {
   pacemaker: {
     purpose: 'Pacemaker and Corosync',
     files: { corosync: 'corosync', pacemakerd: 'pacemaker', crm_mon: 'pacemaker-cli-utils' },
+  },
+  faketime: {
+    purpose: 'A library that changes the wall clock of one process',
+    files: { [`/usr/lib/${machine()}-linux-gnu/faketime/libfaketimeMT.so.1`]: 'libfaketime' },
   },
   keepalived: { purpose: 'keepalived', files: { keepalived: 'keepalived' } },
   qemu: {

@@ -9,8 +9,8 @@ import { sourceAddressTests } from './agents/source-address.lab.test.ts';
 import { agentTests } from './agents.lab.test.ts';
 import { alertTests } from './alerts.lab.test.ts';
 import { attributeTests } from './attributes.lab.test.ts';
-import { chaosTests } from './chaos.lab.test.ts';
 import { checkTests } from './checks.lab.test.ts';
+import { clockTests } from './clock.lab.test.ts';
 import { cloneKindTests } from './clone-kinds.lab.test.ts';
 import { cloneTests } from './clones.lab.test.ts';
 import { configurationTests } from './configuration.lab.test.ts';
@@ -97,7 +97,7 @@ const allTests = [
   ...cloneKindTests,
   ...storageFencingTests,
   ...fencingGapTests,
-  ...alone(chaosTests),
+  ...clockTests,
   ...recorderTests,
   ...pageCommandTests,
 ];

@@ -63,6 +63,14 @@ async function findLeaks(site: Site, pair: RandomPair): Promise<string> {
   return `${samples.length} rounds`;
 }
 
+async function replayJournals({ hosts }: Site): Promise<undefined> {
+  for (const host of hosts) {
+    const { stdout } = await host.run(['pairbeat', 'replay', '--json'], { timeoutMs: 600_000 });
+    const { replay } = JSON.parse(stdout);
+    assert.ok(replay?.decisions > 0 && replay.divergence === undefined, stdout.slice(0, 2000));
+  }
+}
+
 await enterHosts(import.meta.url, { packages: [...packages, ...serverPackages] }, async (site) => {
   let pair: RandomPair;
   async function makePair(): Promise<undefined> {
@@ -81,6 +89,7 @@ await enterHosts(import.meta.url, { packages: [...packages, ...serverPackages] }
     ['a stall of both disks moves nothing', () => inStall(site)],
     ['memory, descriptors and disk use do not grow', () => findLeaks(site, pair)],
     ['nothing runs twice beside 40 busy loops, and the pair recovers', () => play(pair, 0, standbyInOverload)],
+    ['a replay of both journals makes the same decisions', () => replayJournals(site)],
   ]);
   if (!havePassed) await keepEvidence(site, 'soak');
   return exitCode();
