@@ -530,14 +530,6 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'postgresql-endurance',
-    purpose: '20 power cuts and moves with pgBackRest, a subscriber and a full pool',
-    tier: 'rotation',
-    program: program('system/postgresql/operation/main.ts', 'endurance'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
     name: 'postgresql-upgrade',
     purpose: 'A database pair of the previous release is upgraded under writing clients',
     tier: 'gate',

@@ -14,7 +14,6 @@ grant all on ledger to client;
 create function node() returns text security definer language sql as $$ select pg_read_file('/etc/hostname') $$`;
 
 const pauseMs: number = 20;
-const poolPauseMs: number = 500;
 const newClientMs: number = 200;
 const reconnectMs: number = 200;
 const connectTimeoutMs: number = 500;
@@ -36,12 +35,6 @@ export class Clients {
       void this.#stayConnected(address, (session) => this.#write(session, address, meanPauseMs));
     for (const { address, name } of hosts)
       void this.#stayConnected(address, (session) => this.#probe(session, name, meanPauseMs));
-  }
-
-  /** Adds connections through the service address, which write rarely and reconnect for ever. */
-  addPool(size: number): void {
-    for (let count = 0; count < size; count += 1)
-      void this.#stayConnected(serviceAddress, (session) => this.#write(session, serviceAddress, poolPauseMs));
   }
 
   /**

@@ -40,7 +40,7 @@ export async function signalOn(host: Host, signal: 'STOP' | 'KILL', ...options: 
   return pids;
 }
 
-export const useWalSql = (segments: number): string =>
+const useWalSql = (segments: number): string =>
   `select pg_logical_emit_message(false, '', ''), pg_switch_wal() from generate_series(1, ${segments})`;
 
 /** Makes the server begin so many WAL segments. */

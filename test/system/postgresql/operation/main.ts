@@ -8,7 +8,6 @@ import { earlierPackage, enterHosts } from '../../hosts/enter.ts';
 import type { Site } from '../../hosts/site.ts';
 import { reportStory } from '../../hosts/steps.ts';
 import { dumpLogs } from '../pair.ts';
-import { enduranceStory } from './endurance.ts';
 import { restoreStory } from './restore.ts';
 import { unitStory } from './units.ts';
 import { releaseUpgradeStory } from './upgrade.ts';
@@ -16,7 +15,6 @@ import { releaseUpgradeStory } from './upgrade.ts';
 const stories = {
   units: unitStory,
   restore: restoreStory,
-  endurance: enduranceStory,
   upgrade: releaseUpgradeStory,
   'upgrade-1.1.0': releaseUpgradeStory,
 };

@@ -7,7 +7,7 @@ import { copyRecipe, Page, type Placeholders, workFolder } from '../../recipes/p
 import type { Database } from '../database.ts';
 
 export const asPostgres: string = 'runuser -u postgres --';
-export const repositoryOf = (site: Site): string => join(site.shared, 'backup');
+const repositoryOf = (site: Site): string => join(site.shared, 'backup');
 
 export class BackupPage extends Page {
   readonly #site: Site;
