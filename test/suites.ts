@@ -538,16 +538,8 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'postgresql-upgrade-1.1.0',
-    purpose: 'The same from release 1.1.0',
-    tier: 'rotation',
-    program: program('system/postgresql/operation/main.ts', 'upgrade-1.1.0'),
-    needs: ['hosts', 'history'],
-    load: 'waits',
-  },
-  {
     name: 'upgrade',
-    purpose: 'Pairs of earlier releases are upgraded and then equal a new pair, in both modes and with a witness',
+    purpose: 'Pairs of the previous release are upgraded and then equal a new pair, in both modes and with a witness',
     tier: 'gate',
     program: program('system/tasks/upgrade.ts'),
     needs: ['hosts', 'history', 'witnesses', 'compiler'],

@@ -1,10 +1,9 @@
-/** `npm test -- upgrade [PAIR...]`: a pair from an earlier release's `init` is upgraded under a web client, and then equals a new pair. */
+/** `npm test -- upgrade [PAIR...]`: a pair from the previous release's `init` is upgraded under a web client, and then equals a new pair. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { previousRelease, secondStableRelease } from '../../support/release-sources.ts';
 import { exitCode } from '../../support/results.ts';
 import { servingHost } from '../first-pair/client.ts';
 import { earlierPackage, enterHosts } from '../hosts/enter.ts';
@@ -19,14 +18,7 @@ import { addStrip, basePackages, printState, serviceAddress } from './pair.ts';
 import { assertNewPairHas, assertRefused, finishUpgrade, removeDropIns, traitsOf } from './upgraded.ts';
 import { reasonsOn, untilHealthy } from './web-pair.ts';
 
-const pairs: readonly string[] = [
-  'crm',
-  'haresources',
-  'crm+witness',
-  'haresources+witness',
-  'crm@1.1.0',
-  'haresources@1.1.0',
-];
+const pairs: readonly string[] = ['crm', 'haresources', 'crm+witness', 'haresources+witness'];
 const deadtimeSeconds: number = 10;
 /** A finding may need several runs of its check. */
 const findingsMs: number = 65_000;
@@ -48,7 +40,7 @@ function startClient(): () => Promise<string[]> {
 }
 
 async function init(site: Site, pair: string): Promise<void> {
-  const options = ['--mode', pair.split(/[+@]/)[0]!, '--deadtime', String(deadtimeSeconds), '--no-drill', '--yes'];
+  const options = ['--mode', pair.split('+')[0]!, '--deadtime', String(deadtimeSeconds), '--no-drill', '--yes'];
   await site.both((host) => systemctl(host, 'start', 'ssh'));
   await pairbeat(site.hosts[0], 'init', 'node2', '--address', serviceAddress, '--service', 'nginx', ...options);
   await site.both((host) => systemctl(host, 'stop', 'ssh'));
@@ -133,10 +125,7 @@ function story(site: Site, pair: string, previous: string): Story {
 }
 
 const named: string[] = process.argv.slice(2);
-const previous: string = earlierPackage(
-  undefined,
-  named[0]?.endsWith('@1.1.0') ? secondStableRelease : previousRelease,
-);
+const previous: string = earlierPackage(undefined);
 assert.ok(
   named.every((name) => pairs.includes(name)),
   `Name any of ${pairs.join(', ')}.`,

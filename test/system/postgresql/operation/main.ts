@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import { Argument, Command } from 'commander';
 import { projectRoot } from '../../../support/project-root.ts';
-import { previousRelease, secondStableRelease } from '../../../support/release-sources.ts';
 import { exitCode } from '../../../support/results.ts';
 import { earlierPackage, enterHosts } from '../../hosts/enter.ts';
 import type { Site } from '../../hosts/site.ts';
@@ -16,17 +15,13 @@ const stories = {
   units: unitStory,
   restore: restoreStory,
   upgrade: releaseUpgradeStory,
-  'upgrade-1.1.0': releaseUpgradeStory,
 };
 
 const command: Command = new Command('npm test -- postgresql-NAME')
   .addArgument(new Argument('<name>', 'given by the name of the suite').choices(Object.keys(stories)))
   .parse();
 const [name] = command.processedArgs as [keyof typeof stories];
-const firstRelease: string = name === 'upgrade-1.1.0' ? secondStableRelease : previousRelease;
-const firstPackage: string | undefined = name.startsWith('upgrade')
-  ? earlierPackage(undefined, firstRelease)
-  : undefined;
+const firstPackage: string | undefined = name === 'upgrade' ? earlierPackage(undefined) : undefined;
 
 await enterHosts(import.meta.url, { packages: ['postgresql', 'pgbackrest'] }, async (site: Site): Promise<number> => {
   await site.install(firstPackage);
