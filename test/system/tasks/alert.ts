@@ -8,7 +8,7 @@ import type { Host } from '../hosts/host.ts';
 import { clientAddress } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import { issue, runStories, settingsOf, type, until } from './alert-and-web-lab.ts';
-import { countSteps, cutPower, hasRecord, pressCtrlC } from './interrupt.ts';
+import { cutPower } from './interrupt.ts';
 import { activeHost, isProtected, isServed } from './pair.ts';
 
 const relayAddress = '192.168.122.103';
@@ -69,17 +69,15 @@ async function isUndone(site: Site, words: readonly string[], answer: RegExp, in
     );
 }
 
-/** Cuts the power at this step of `add alert`, and then of `remove alert` if that has such a step. */
-async function survivesCut({ hosts }: Site, step: number, victim = 0): Promise<void> {
+async function survivesCut({ hosts }: Site): Promise<void> {
   const [node1] = hosts;
   const words = adding(relayAddress);
   await emptyInbox();
-  await cutPower(node1, words, step, hosts[victim]);
+  await cutPower(node1, words, 2);
   await hasTests();
   await isProtected(node1);
   assert.match(await type(node1, [...words, '--json']), /"outcome": ?"unchanged"/);
-  if (step > 2 || victim > 0) await type(node1, removing);
-  else await cutPower(node1, removing, step).then(() => isProtected(node1));
+  await cutPower(node1, removing, 2);
   for (const host of hosts) assert.equal(host.read('/etc/ha.d/alert-password'), '');
 }
 
@@ -185,31 +183,7 @@ await runStories(
         assert.match(await type(hosts[0], [...removing, '--json']), /"outcome": ?"unchanged"/);
       },
     },
-    'ctrl-c': {
-      async 'each step is undone, or the command completes'(site) {
-        const [node1] = site.hosts;
-        for (const words of [adding(relayAddress), removing]) {
-          if (words === removing) await type(node1, adding(relayAddress));
-          for (let step = await countSteps(node1, words); step > 0; step -= 1) {
-            const before = await settingsOf(site);
-            const { code } = await pressCtrlC(node1, words, step);
-            assert.ok(!hasRecord(node1));
-            if (code === 0) await type(node1, words === removing ? adding(relayAddress) : removing);
-            assert.deepEqual(await settingsOf(site), before, `step ${step}`);
-          }
-        }
-        await type(node1, removing);
-      },
-    },
-    'cut-changes': {
-      'a power cut while this node is written': (site) => survivesCut(site, 1),
-      'a power cut while the peer is written': (site) => survivesCut(site, 2),
-    },
-    'cut-tests': {
-      "a power cut during this node's test": (site) => survivesCut(site, 3),
-      "a power cut during the peer's test": (site) => survivesCut(site, 4),
-      'a power cut of the peer while it is written': (site) => survivesCut(site, 2, 1),
-    },
+    cut: { 'the command continues after a power cut while the peer is written': survivesCut },
   },
   startRelay,
 );

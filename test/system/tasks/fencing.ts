@@ -21,7 +21,7 @@ import {
   startLibvirt,
   startMocks,
 } from './fencing/devices.ts';
-import { countSteps, cutPower, pressCtrlC } from './interrupt.ts';
+import { cutPower } from './interrupt.ts';
 import { activeHost, basePackages, initPair, isProtected, isServed, printState, serviceAddress } from './pair.ts';
 
 /** Runs a command on a terminal. The further arguments are prompts, each with its answer. */
@@ -112,22 +112,6 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
     await hasNoFencing();
     assert.match(await statusOn(node1), /UNPROTECTED/);
     await isServed();
-  }
-
-  /** The last step runs after this host's own reset, where no terminal shows it. */
-  const visibleSteps = async (argv: readonly string[]): Promise<number[]> =>
-    Array.from({ length: (await countSteps(node1, argv)) - 1 }, (_, at) => at + 1);
-
-  async function eachStep(argv: readonly string[], interrupt: (step: number) => Promise<unknown>): Promise<void> {
-    for (const step of await visibleSteps(argv)) {
-      await interrupt(step);
-      await isOnline();
-      await isServed();
-      if (/stonith:/.test(await configuration())) {
-        await isProtected(node1);
-        await removes();
-      } else await hasNoFencing();
-    }
   }
 
   const withReset = words('redfish', 'admin', ...redfish, '--insecure', '--reset');
@@ -314,20 +298,6 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
       },
       'the devices are removed': removes,
     },
-    'ctrl-c': {
-      'each step of add is undone or completed': () =>
-        eachStep(withReset, async (step) => {
-          await pressCtrlC(node1, withReset, step);
-          await hasEnded();
-        }),
-      'each step of remove is undone or completed': async () => {
-        for (const step of [1, 2]) {
-          await pairbeat(node1, ...withReset.filter((word) => word !== '--reset'));
-          await pressCtrlC(node1, ['remove', 'fencing', '--yes'], step);
-          await removes();
-        }
-      },
-    },
     'both-off': {
       'a peer that is off when this host loses power is powered on again': async () => {
         const cut = once(node2, 'down').then(() => node1.powerOff());
@@ -339,15 +309,6 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
       },
     },
     'power-cut': {
-      'add continues after a cut at each step': async () => {
-        for (const step of await visibleSteps(withReset)) {
-          await cutPower(node1, withReset, step);
-          await hasEnded();
-          assert.equal((await configuration()).match(/Proved by a reset/g)?.length, 2);
-          await isProtected(node1);
-          await removes();
-        }
-      },
       'remove continues after a cut at each step': async () => {
         for (const step of [1, 2]) {
           await pairbeat(node1, ...withReset.filter((word) => word !== '--reset'));

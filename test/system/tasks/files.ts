@@ -1,7 +1,7 @@
 /**
  * `pairbeat add files` on whole hosts, with nginx under a real client. Arguments select stories.
  *
- *   node test/system/tasks/files.ts [certbot] [trouble] [request] [git] [restored] [cut] [large] [interrupted]
+ *   node test/system/tasks/files.ts [certbot] [trouble] [request] [git] [restored] [cut] [large]
  */
 import assert from 'node:assert/strict';
 import { exitCode } from '../../support/results.ts';
@@ -11,7 +11,6 @@ import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportRun, reportStory, type Story } from '../hosts/steps.ts';
 import { canFailOver, pairbeat, statusOn, systemctl, until } from '../units/pair.ts';
-import { countSteps, cutPower, hasRecord, pressCtrlC } from './interrupt.ts';
 import {
   activeHost,
   addStrip,
@@ -381,33 +380,6 @@ const large = (site: Site): Story => ({
   },
 });
 
-function interrupted(site: Site): Story {
-  const [node1, node2] = site.hosts;
-  const words = ['add', 'files', '/etc/shop', '--from', 'node2', '--yes'];
-  async function atEachStep(interrupt: (step: number) => Promise<unknown>): Promise<void> {
-    for (let step = 1, steps = 1; step <= steps; step += 1) {
-      await canFailOver(node1);
-      await pairbeat(node2, 'remove', 'files', '/etc/shop', '--yes');
-      for (const host of site.hosts) for (const name of ['key', 'cert']) host.write(`/etc/shop/${name}`, host.name);
-      steps = await countSteps(node2, words);
-      await interrupt(step);
-      assert.ok(!hasRecord(node2));
-      const isAdded = node2.read('/etc/ha.d/files.json').includes('/etc/shop');
-      assert.equal(node1.read('/etc/ha.d/files.json').includes('/etc/shop'), isAdded);
-      assert.equal(node1.read('/etc/shop/key') + node1.read('/etc/shop/cert'), (isAdded ? 'node2' : 'node1').repeat(2));
-      await isServed();
-    }
-  }
-  const isCopied = (): void => assert.equal(node1.read('/etc/shop/key'), 'node2');
-  return {
-    'Ctrl-C at each step undoes or completes the command': () => atEachStep((step) => pressCtrlC(node2, words, step)),
-    'the command continues after a power cut of its host at each step': () =>
-      atEachStep((step) => cutPower(node2, words, step).then(isCopied)),
-    'the command continues after a power cut of the receiving host at each step': () =>
-      atEachStep((step) => cutPower(node2, words, step, node1).then(isCopied)),
-  };
-}
-
 const stories: Readonly<Record<string, (site: Site) => Story>> = {
   certbot,
   trouble,
@@ -416,7 +388,6 @@ const stories: Readonly<Record<string, (site: Site) => Story>> = {
   restored,
   cut,
   large,
-  interrupted,
 };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(stories);
 

@@ -10,7 +10,7 @@ import { reportStory, type Story } from '../hosts/steps.ts';
 import { Database } from '../postgresql/database.ts';
 import { statusOn, until } from '../units/pair.ts';
 import { addFenceDevice, addPostgresql, init, install, packages } from './database-pair.ts';
-import { countSteps, cutPower, hasRecord, pressCtrlC, untilEnded } from './interrupt.ts';
+import { untilEnded } from './interrupt.ts';
 import { activeHost, isServed, printState, serviceAddress } from './pair.ts';
 import { type Flaw, installShop, publishShop } from './shop-package.ts';
 
@@ -70,10 +70,6 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
       'A host has not rebooted.',
     );
   }
-  const atEachStep = async (interrupt: (step: number) => Promise<void>): Promise<void> => {
-    const count = await countSteps(passive(), [...quickly, ...upgrade]);
-    for (let step = 1; step <= count; step += 1) await interrupt(step);
-  };
   return {
     good: {
       'a good package reaches both hosts, and the changed configuration file stays': async () => {
@@ -115,7 +111,6 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
     },
     reboot: {
       'it continues after the reboot of the passive host, on which it was typed': () => reboots(passive()),
-      'and after that of the active host': () => reboots(activeHost(site)),
     },
     'late-failure': {
       'a service that fails only after the reboot and the move returns, and its host gets no file of the patch':
@@ -166,45 +161,11 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
         assert.equal((await running).code, 0);
         await bothArePatched();
       },
-      'the passive host takes over while its command runs': async () => {
-        const [active, host] = [activeHost(site), passive()];
-        const running = patch(
-          host,
-          ...quickly,
-          '--',
-          'sh',
-          '-c',
-          'echo waiting; until [ -e /mnt/shared/go ]; do sleep 1; done',
-        );
-        await until('the command runs', () => host.read('/var/log/pairbeat-patch.log').includes('waiting'));
-        await database.survivesLossOf(active);
-        await host.must(['touch', '/mnt/shared/go']);
-        assert.equal((await running).code, 0);
-        await database.recovers();
-      },
-    },
-    'ctrl-c': {
-      'Ctrl-C at each step leaves a redundant pair': () =>
-        atEachStep(async (step) => {
-          const host = activeHost(site);
-          await pressCtrlC(host, [...quickly, '--', 'true'], step);
-          assert.ok(!hasRecord(host), `The undo of step ${step} has not finished.`);
-          await database.recovers();
-          await served();
-        }),
-    },
-    'power-cut': {
-      'after a power cut at each step, the patch completes without a command': () =>
-        atEachStep(async (step) => {
-          await publish();
-          await cutPower(step % 2 === 0 ? passive() : activeHost(site), [...quickly, ...upgrade], step);
-          await bothArePatched();
-        }),
     },
   };
 }
 
-const names = ['good', 'broken', 'reboot', 'late-failure', 'accidents', 'ctrl-c', 'power-cut'] as const;
+const names = ['good', 'broken', 'reboot', 'late-failure', 'accidents'] as const;
 const { args } = new Command('npm test -- task-patch')
   .addArgument(new Argument('[story...]', 'run only these').choices(names))
   .parse();

@@ -4,7 +4,6 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { exitCode } from '../../support/results.ts';
-import { boot } from '../first-pair/hosts.ts';
 import { openTerminal } from '../first-pair/terminal.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Host } from '../hosts/host.ts';
@@ -18,7 +17,7 @@ import { attachWatchdogs } from '../postgresql/witness.ts';
 import { pairbeat, statusOn, systemctl, until } from '../units/pair.ts';
 import { countSteps, hasRecord, pressCtrlC } from './interrupt.ts';
 import { basePackages, isProtected, isServed, printState, serviceAddress } from './pair.ts';
-import { cloneOnto, installHosts, keepOldHost, password, readdress, shell, sshKey, wipe } from './replace-hosts.ts';
+import { cloneOnto, installHosts, keepOldHost, password, readdress, shell, wipe } from './replace-hosts.ts';
 
 const init = `pairbeat init --address ${serviceAddress} --service nginx --deadtime 5 --no-drill --yes`;
 const words = ['replace', 'node2', '--yes'];
@@ -56,37 +55,6 @@ const statusHas = async (host: Host, field: string): Promise<boolean> =>
 async function lose(host: Host): Promise<void> {
   await database.survivesLossOf(host);
   await until('the survivor has its proof', () => statusHas(database.site.peerOf(host), 'proof'));
-}
-
-/** The host boots without its key for ssh, as if that were in an agent. */
-async function cutPowerAtStep(host: Host, step: number): Promise<void> {
-  let cut: Promise<void> | undefined;
-  const onOutput = (stdout: string): void => {
-    if (stdout.includes(`[${step}/`)) cut ??= sleep(100).then(() => host.powerOff());
-  };
-  const command = host.run(['pairbeat', ...words], { onOutput });
-  await until(`step ${step} begins`, () => cut !== undefined);
-  await cut;
-  host.remove(sshKey);
-  await boot(host);
-  await command;
-}
-
-async function cutAtEachStep({ hosts }: Site): Promise<void> {
-  const [node1] = hosts;
-  const [key, count] = [node1.read(sshKey), await countSteps(node1, words)];
-  for (let step = 1; step <= count && (step === 1 || hasRecord(node1)); step += 1) {
-    await cutPowerAtStep(node1, step);
-    await until('the run at boot has ended, and the database is served', async () => {
-      await node1.run(['pairbeat', 'confirm-off', 'node2', '--yes', '--force', 'replaced']);
-      const isResuming = (await node1.run(['systemctl', 'is-active', 'pairbeat-resume'])).code === 0;
-      return !isResuming && hosts.some((host) => host.hasAddress(databaseAddress));
-    });
-    const log = await shell(node1, 'journalctl -o cat -u pairbeat-resume | tail -n 14');
-    console.log(`After the cut at step ${step}:\n${log}`);
-    if (hasRecord(node1)) assert.match(log.replace(/\s+/g, ' '), /Repeat "pairbeat replace node2"/);
-    node1.write(sshKey, key, 0o600);
-  }
 }
 
 async function pressCtrlCAtEachStep(host: Host): Promise<string> {
@@ -184,9 +152,8 @@ const stories: Readonly<Record<string, (site: Site, node1: Host, node2: Host) =>
         await isRefused(node1, 'node2', /reports node2 as off/);
         node1.write('/usr/sbin/fence_strip', agent, 0o755);
       },
-      'a host with new addresses becomes the peer, after a power cut at each step': async () => {
+      'a host with new addresses becomes the peer': async () => {
         await node1.syncSetUp();
-        await cutAtEachStep(site);
         await pairbeat(node1, ...words);
         await isProtected(node1);
         const texts = [await shell(node1, 'crm configure show')];

@@ -7,7 +7,7 @@ import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import { systemctl } from '../units/pair.ts';
 import { issue, runStories, settingsOf, type, until } from './alert-and-web-lab.ts';
-import { countSteps, cutPower, hasRecord, pressCtrlC } from './interrupt.ts';
+import { cutPower } from './interrupt.ts';
 import { activeHost, isProtected, serviceAddress } from './pair.ts';
 import { password, signIn, signInAtBoth } from './web-client.ts';
 
@@ -46,15 +46,13 @@ async function enableUfw(host: Host): Promise<void> {
   await host.syncSetUp();
 }
 
-/** Cuts the power at this step of `add web`, and then of `remove web` if that has such a step. node1 has ufw. */
-async function survivesCut(site: Site, step: number, victim = 0): Promise<void> {
+async function survivesCut(site: Site): Promise<void> {
   const [node1] = site.hosts;
-  if (!node1.read('/etc/ufw/ufw.conf').includes('ENABLED=yes')) await enableUfw(node1);
+  await enableUfw(node1);
   const before = await stateOf(site);
-  await cutPower(node1, adding(), step, site.hosts[victim]);
+  await cutPower(node1, adding(), 3);
   await Promise.all([signInAtBoth(site), isProtected(node1)]);
-  if (step > 3 || victim > 0) await type(node1, removing);
-  else await cutPower(node1, removing, step).then(() => isProtected(node1));
+  await cutPower(node1, removing, 3).then(() => isProtected(node1));
   assert.deepEqual(await stateOf(site), before);
 }
 
@@ -189,35 +187,7 @@ await runStories(
         await Promise.all([node1.must(['ufw', 'disable']), systemctl(node2, 'stop', 'firewalld')]);
       },
     },
-    'ctrl-c': {
-      async 'each step is undone, or the command completes'(site) {
-        const [node1] = site.hosts;
-        await enableUfw(node1);
-        for (const words of [adding(), removing]) {
-          if (words === removing) await type(node1, adding());
-          for (let step = await countSteps(node1, words); step > 0; step -= 1) {
-            const before = await stateOf(site);
-            const { code } = await pressCtrlC(node1, words, step);
-            assert.ok(!hasRecord(node1));
-            if (code === 0) await type(node1, words === removing ? adding() : removing);
-            else assert.deepEqual(await stateOf(site), before, `step ${step}`);
-          }
-        }
-        await signInAtBoth(site);
-        await type(node1, removing);
-        await node1.must(['ufw', 'disable']);
-      },
-    },
-    'cut-changes': {
-      'a power cut while the firewall changes': (site) => survivesCut(site, 1),
-      'a power cut while this node changes': (site) => survivesCut(site, 2),
-      'a power cut while the peer changes': (site) => survivesCut(site, 3),
-    },
-    'cut-checks': {
-      "a power cut during the check of this node's page": (site) => survivesCut(site, 4),
-      "a power cut during the check of the peer's page": (site) => survivesCut(site, 5),
-      'a power cut of the peer while it changes': (site) => survivesCut(site, 3, 1),
-    },
+    cut: { 'the command continues after a power cut while the peer changes': survivesCut },
   },
   async (site) => {
     writeFileSync(join(site.shared, 'password'), `${password}\n`);

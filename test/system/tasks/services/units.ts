@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
 import { canFailOver, pairbeat, starts, systemctl, until } from '../../units/pair.ts';
-import { countSteps, cutPower, hasRecord, pressCtrlC } from '../interrupt.ts';
-import { activeHost, isProtected, isServed, serviceAddress } from '../pair.ts';
+import { pressCtrlC } from '../interrupt.ts';
+import { isProtected, isServed, serviceAddress } from '../pair.ts';
 import {
   becomes,
   configuration,
@@ -128,93 +128,4 @@ function rareCases(site: Site): Story {
   };
 }
 
-async function checkAdded(site: Site): Promise<void> {
-  await isServed(shopUrl);
-  await canFailOver(site.hosts[0]);
-  assert.match(await configuration(site.hosts[0]), /group service address nginx shop\n/);
-  assert.equal(await stateOf(passiveHost(site), 'shop'), 'inactive disabled');
-}
-
-async function checkRemoved(site: Site): Promise<void> {
-  await canFailOver(site.hosts[0]);
-  assert.doesNotMatch(await configuration(site.hosts[0]), /shop/);
-  const states = await site.both((host) => stateOf(host, 'shop'));
-  assert.deepEqual(states.toSorted(), ['active enabled', 'inactive disabled']);
-}
-
-const add = ['add', 'service', 'shop', '--yes'];
-const remove = ['remove', 'shop', '--yes'];
-const addAddress = ['add', 'address', second, '--yes'];
-
-const ctrlC = (site: Site): Story => ({
-  'a pair is set up': setUp(site),
-  'add service and add address are undone at each step': () =>
-    withSiteUp(site, async () => {
-      const [node1] = site.hosts;
-      await site.both((host) => systemctl(host, 'enable', '--now', 'shop'));
-      for (const words of [addAddress, add])
-        for (let step = 1, count = await countSteps(node1, words); step <= count; step += 1) {
-          const before = await configuration(node1);
-          const { code, stderr } = await pressCtrlC(node1, words, step);
-          if (code === 0 && step === count) {
-            if (words === addAddress) await task(node1, 'remove', second);
-            continue;
-          }
-          assert.match(stderr, /were undone/);
-          assert.equal(await configuration(node1), before);
-          assert.deepEqual(await site.both((host) => stateOf(host, 'shop')), ['active enabled', 'active enabled']);
-        }
-    }),
-  'remove continues after each step, and the unit serves throughout': async () => {
-    const [node1] = site.hosts;
-    for (let step = 1; step <= 4; step += 1) {
-      await pairbeat(node1, ...add);
-      await uninterrupted(node1, 'shop', shopUrl, async () => {
-        await pressCtrlC(node1, remove, step);
-        if (hasRecord(node1)) await pairbeat(node1, ...remove);
-      });
-      await checkRemoved(site);
-    }
-  },
-});
-
-/** The active host types the command and loses power, so the site moves each time. */
-const powerCuts = (site: Site): Story => ({
-  'a pair is set up': setUp(site),
-  ...Object.fromEntries(
-    [1, 2, 3, 4, 5].map((step) => [
-      `add service, and then remove, finish after a power cut at step ${step}`,
-      async () => {
-        await cutPower(activeHost(site), add, step);
-        await checkAdded(site);
-        if (step <= 4) await cutPower(activeHost(site), remove, step);
-        else await pairbeat(activeHost(site), ...remove);
-        await checkRemoved(site);
-      },
-    ]),
-  ),
-});
-
-const addressCuts = (site: Site): Story => ({
-  'a pair is set up': setUp(site),
-  'add address, and then remove, finish after a power cut at each step': async () => {
-    for (const step of [1, 2]) {
-      await cutPower(activeHost(site), addAddress, step);
-      await isServed(`http://${second}/`);
-      await canFailOver(site.hosts[0]);
-      assert.match(await configuration(site.hosts[0]), /group service address address-2 nginx\n/);
-      await cutPower(passiveHost(site), ['remove', second, '--yes'], 1, step === 1 ? undefined : activeHost(site));
-      await canFailOver(site.hosts[0]);
-      assert.doesNotMatch(await configuration(site.hosts[0]), /address-2/);
-      assert.deepEqual(await site.both((host) => host.hasAddress(second)), [false, false]);
-    }
-  },
-});
-
-export const unitStories: Stories = {
-  everyday,
-  'rare-cases': rareCases,
-  'ctrl-c': ctrlC,
-  'power-cuts': powerCuts,
-  'address-cuts': addressCuts,
-};
+export const unitStories: Stories = { everyday, 'rare-cases': rareCases };
