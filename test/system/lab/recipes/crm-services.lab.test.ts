@@ -2,8 +2,9 @@
  * Lab test of a typical stack in crm mode with stock agents: a file system on a shared device, an address and nginx.
  */
 import { execFileSync } from 'node:child_process';
-import { closeSync, ftruncateSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, ftruncateSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { findCommand } from '../../../../src/demo/lab/enter.ts';
 import { eventually, expectEqual } from '../../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../../src/demo/lab/host.ts';
 import { sendSignal, sleep } from '../../../../src/demo/lab/machine.ts';
@@ -12,7 +13,6 @@ import { storageDirectory } from '../../../../src/demo/lab/storage.ts';
 import { writeCib } from '../crm.lab.test.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene, type Scene } from '../scene.ts';
-import { skipUnlessInstalled } from './recipe.ts';
 
 const mountPoint = '/run/disk';
 const diskBytes = 16 << 20;
@@ -22,7 +22,8 @@ export const crmServiceTests: readonly LabTest[] = [
   labTest(
     'crm mode: disk, address and nginx stay together through failures and a crash, and the disk is mounted on one node only',
     async (context) => {
-      skipUnlessInstalled(context, ['nginx', '/usr/lib/ocf/resource.d/heartbeat/Filesystem', 'modprobe']);
+      for (const need of ['nginx', '/usr/lib/ocf/resource.d/heartbeat/Filesystem', 'modprobe'])
+        if (!(need.startsWith('/') ? existsSync(need) : findCommand(need))) context.skip(`${need} is not installed`);
       const image = join(storageDirectory('disks'), 'web.img');
       const device = attachDisk(image);
       try {
@@ -99,7 +100,7 @@ function killNginx(host: Host): void {
     if (argv.some((word) => word.startsWith('nginx: '))) sendSignal(pid, 'SIGKILL');
 }
 
-export function watchMounts(hosts: readonly Host[]): { end(): Promise<number> } {
+function watchMounts(hosts: readonly Host[]): { end(): Promise<number> } {
   let both = 0;
   let isOver = false;
   const looking = (async () => {

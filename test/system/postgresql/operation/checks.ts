@@ -31,11 +31,9 @@ export async function findingsOn(host: Host): Promise<string[]> {
 export const reports = (host: Host, pattern: RegExp): Promise<void> =>
   until(`${host.name} reports ${pattern}`, async () => (await findingsOn(host)).some((text) => pattern.test(text)));
 
-export async function recoversWithoutFindings(database: Database, expected?: RegExp): Promise<Roles> {
+export async function recoversWithoutFindings(database: Database): Promise<Roles> {
   const roles = await database.recovers();
-  await until('the status has no other finding', async () =>
-    (await database.site.both(findingsOn)).flat().every((text) => expected?.test(text)),
-  );
+  await until('the status has no finding', async () => (await database.site.both(findingsOn)).flat().length === 0);
   return roles;
 }
 
