@@ -1,5 +1,5 @@
 /** The table of test suites, which `npm test -- --list` prints. Suites with the same `load` run in this order. */
-import type { Program, Suite } from './runner/suite.ts';
+import type { Part, Program, Suite } from './runner/suite.ts';
 import { slowFiles } from './slow-files.ts';
 
 const vitest = (...paths: string[]): Program => ({ kind: 'vitest', paths });
@@ -10,6 +10,7 @@ const resumable = (file: string, ...args: string[]): Program => ({
   args,
   resumes: true,
 });
+const parts = (table: Readonly<Record<string, Part>>): Program => ({ kind: 'parts', parts: table });
 
 /** Every path begins with this one, so no test file is without a suite. */
 const everyOtherFile = '';
@@ -240,27 +241,32 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'package-deb',
-    purpose: 'Upgrades from the previous release to a private Node.js, and to another one',
+    name: 'packages',
+    purpose: 'The packages with a private Node.js',
     tier: 'rotation',
-    program: program('system/hosts/private-node.ts', 'deb'),
-    needs: ['hosts', 'history', 'conda'],
-    load: 'alone',
-  },
-  {
-    name: 'package-rpm',
-    purpose: 'rpmlint, and the installation, upgrade and removal of the RPM',
-    tier: 'rotation',
-    program: program('system/hosts/private-node.ts', 'rpm'),
-    needs: ['hosts', 'rpm', 'conda'],
-    load: 'alone',
-  },
-  {
-    name: 'package-tar',
-    purpose: 'The installation, upgrade and removal of the tarball',
-    tier: 'rotation',
-    program: program('system/hosts/private-node.ts', 'tar'),
-    needs: ['hosts', 'conda'],
+    program: parts({
+      deb: {
+        purpose: 'Upgrades from the previous release to a private Node.js, and to another one',
+        program: program('system/hosts/private-node.ts', 'deb'),
+        needs: ['history', 'conda'],
+      },
+      rpm: {
+        purpose: 'rpmlint, and the installation, upgrade and removal of the RPM',
+        program: program('system/hosts/private-node.ts', 'rpm'),
+        needs: ['rpm', 'conda'],
+      },
+      tar: {
+        purpose: 'The installation, upgrade and removal of the tarball',
+        program: program('system/hosts/private-node.ts', 'tar'),
+        needs: ['conda'],
+      },
+      arm64: {
+        purpose: 'The arm64 tarball moves an address under emulation',
+        program: program('system/hosts/arm64.ts'),
+        needs: ['binfmt'],
+      },
+    }),
+    needs: ['hosts'],
     load: 'alone',
   },
   {
@@ -269,14 +275,6 @@ export const suites: readonly Suite[] = [
     tier: 'rotation',
     program: program('system/container/main.ts'),
     needs: ['hosts'],
-    load: 'alone',
-  },
-  {
-    name: 'package-arm64',
-    purpose: 'The arm64 tarball moves an address under emulation',
-    tier: 'rotation',
-    program: program('system/hosts/arm64.ts'),
-    needs: ['hosts', 'binfmt'],
     load: 'alone',
   },
   {
@@ -369,15 +367,6 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'recipes',
-    purpose: 'The recipes, with real servers and clients',
-    tier: 'rotation',
-    program: resumable('system/lab/recipes/run.ts'),
-    needs: ['root', 'namespaces'],
-    someNeed: ['agents', 'services'],
-    load: 'waits',
-  },
-  {
     name: 'peers',
     purpose: 'A pair of Pairbeat and Heartbeat 3',
     tier: 'rotation',
@@ -435,35 +424,25 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'task-fencing',
-    purpose: 'pairbeat add fencing with the stock agents, also interrupted',
+    purpose: 'pairbeat add fencing',
     tier: 'rotation',
-    program: program('system/tasks/fencing.ts'),
+    program: parts({
+      devices: {
+        purpose: 'The stock agents for IPMI, Redfish, libvirt and Proxmox',
+        program: program('system/tasks/fencing.ts'),
+      },
+      agent: {
+        purpose: 'The stock agent of a power strip',
+        program: program('system/tasks/fencing-agent.ts'),
+      },
+      cord: {
+        purpose: 'A pulled cord also ends the BMC: the status says so, and a witness or a power strip covers it',
+        program: program('system/tasks/cord.ts'),
+        needs: ['witnesses', 'compiler'],
+      },
+    }),
     needs: ['hosts'],
     load: 'waits',
-  },
-  {
-    name: 'task-fencing-agent',
-    purpose: 'pairbeat add fencing with the stock agent of a power strip',
-    tier: 'rotation',
-    program: program('system/tasks/fencing-agent.ts'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
-    name: 'task-cord',
-    purpose: 'A pulled cord also ends the BMC: the status says so, and a witness or a power strip covers it',
-    tier: 'rotation',
-    program: program('system/tasks/cord.ts'),
-    needs: ['hosts', 'witnesses', 'compiler'],
-    load: 'waits',
-  },
-  {
-    name: 'task-cord-volume',
-    purpose: "The same with a volume's writes, on real DRBD and softdog",
-    tier: 'rotation',
-    program: program('system/tasks/cord-volume.ts'),
-    needs: ['hosts', 'kernels', 'witnesses'],
-    load: 'alone',
   },
   {
     name: 'ansible',
@@ -474,19 +453,26 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'host-recipes',
-    purpose: 'Every recipe as its page says, from the package on Debian 13',
+    name: 'recipes',
+    purpose: 'The recipes, with real servers and clients',
     tier: 'rotation',
-    program: program('system/recipes/run.ts'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
-    name: 'host-recipes-lvs',
-    purpose: 'The LVS recipe with direct routing, persistence and NAT, on hosts with their own kernels',
-    tier: 'rotation',
-    program: program('system/recipes/lvs.ts'),
-    needs: ['hosts', 'kernels'],
+    program: parts({
+      pages: {
+        purpose: 'Every recipe as its page says, from the package on Debian 13',
+        program: program('system/recipes/run.ts'),
+        needs: ['hosts'],
+      },
+      lvs: {
+        purpose: 'The LVS recipe with direct routing, persistence and NAT, on hosts with their own kernels',
+        program: program('system/recipes/lvs.ts'),
+        needs: ['hosts', 'kernels'],
+      },
+      databases: {
+        purpose: 'Crashes and partitions of the recipes that keep data, in the lab',
+        program: resumable('system/lab/recipes/run.ts'),
+        needs: ['root', 'namespaces', 'agents', 'services'],
+      },
+    }),
     load: 'alone',
   },
   {
@@ -498,34 +484,36 @@ export const suites: readonly Suite[] = [
     load: 'alone',
   },
   {
-    name: 'postgresql-15',
-    purpose: 'Faults of a pair with PostgreSQL 15 on Debian 12, under writing clients',
+    name: 'postgresql',
+    purpose: 'Faults of a pair with PostgreSQL, under writing clients',
     tier: 'rotation',
-    program: resumable('system/postgresql/run.ts', '15'),
+    program: parts({
+      15: {
+        purpose: 'PostgreSQL 15 on Debian 12',
+        program: resumable('system/postgresql/run.ts', '15'),
+      },
+      17: {
+        purpose: 'PostgreSQL 17 on Debian 13',
+        program: resumable('system/postgresql/run.ts', '17'),
+      },
+    }),
     needs: ['hosts', 'witnesses', 'compiler'],
     load: 'waits',
   },
   {
-    name: 'postgresql-17',
-    purpose: 'Faults of a pair with PostgreSQL 17 on Debian 13, under writing clients',
+    name: 'postgresql-backups',
+    purpose: 'Backups of a pair with PostgreSQL',
     tier: 'rotation',
-    program: resumable('system/postgresql/run.ts', '17'),
-    needs: ['hosts', 'witnesses', 'compiler'],
-    load: 'waits',
-  },
-  {
-    name: 'postgresql-units',
-    purpose: "Debian's backup units keep running, and start no server",
-    tier: 'rotation',
-    program: program('system/postgresql/operation/main.ts', 'units'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
-    name: 'postgresql-restore',
-    purpose: 'The page on pgBackRest: backups, and restores to a point in time',
-    tier: 'rotation',
-    program: program('system/postgresql/operation/main.ts', 'restore'),
+    program: parts({
+      units: {
+        purpose: "Debian's backup units keep running, and start no server",
+        program: program('system/postgresql/operation/main.ts', 'units'),
+      },
+      restore: {
+        purpose: 'The page on pgBackRest: backups, and restores to a point in time',
+        program: program('system/postgresql/operation/main.ts', 'restore'),
+      },
+    }),
     needs: ['hosts'],
     load: 'waits',
   },
@@ -578,26 +566,24 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'durable-files',
-    purpose: 'A power cut after each command that writes without a daemon',
+    name: 'durable',
+    purpose: 'A power cut of both hosts directly after each command that writes',
     tier: 'rotation',
-    program: program('system/durable/main.ts', 'files'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
-    name: 'durable-haresources',
-    purpose: 'The same on a running pair in haresources mode',
-    tier: 'rotation',
-    program: program('system/durable/main.ts', 'haresources'),
-    needs: ['hosts', 'witnesses'],
-    load: 'waits',
-  },
-  {
-    name: 'durable-crm',
-    purpose: 'The same for init, its undo, commits and add postgresql',
-    tier: 'rotation',
-    program: program('system/durable/main.ts', 'crm'),
+    program: parts({
+      files: {
+        purpose: 'The commands that need no daemon',
+        program: program('system/durable/main.ts', 'files'),
+      },
+      haresources: {
+        purpose: 'A running pair in haresources mode',
+        program: program('system/durable/main.ts', 'haresources'),
+        needs: ['witnesses'],
+      },
+      crm: {
+        purpose: 'init, its undo, commits, settings and add postgresql',
+        program: program('system/durable/main.ts', 'crm'),
+      },
+    }),
     needs: ['hosts'],
     load: 'waits',
   },
@@ -610,42 +596,41 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'task-replace',
-    purpose: 'pairbeat replace with new and cloned hosts under writing clients, and init with sudo-rs',
+    name: 'task-new-hosts',
+    purpose: 'The commands that set up new hosts for an existing pair',
     tier: 'rotation',
-    program: program('system/tasks/replace.ts'),
-    needs: ['hosts', 'witnesses', 'compiler'],
-    load: 'waits',
-  },
-  {
-    name: 'task-restore',
-    purpose: 'pairbeat backup, and pairbeat restore onto two wiped hosts, with PostgreSQL and the web page',
-    tier: 'rotation',
-    program: program('system/tasks/restore.ts'),
+    program: parts({
+      replace: {
+        purpose: 'pairbeat replace with new and cloned hosts under writing clients, and init with sudo-rs',
+        program: program('system/tasks/replace.ts'),
+        needs: ['witnesses', 'compiler'],
+      },
+      restore: {
+        purpose: 'pairbeat backup, and pairbeat restore onto two wiped hosts, with PostgreSQL and the web page',
+        program: program('system/tasks/restore.ts'),
+      },
+    }),
     needs: ['hosts'],
     load: 'waits',
   },
   {
-    name: 'task-alert',
-    purpose: 'pairbeat add alert with a real mail server and a login, also when it is interrupted',
+    name: 'task-reports',
+    purpose: 'The commands that add alerts and the web page',
     tier: 'rotation',
-    program: program('system/tasks/alert.ts'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
-    name: 'task-planned',
-    purpose: 'add, patch, replace and remove send two mails, and a fault in the middle of a patch sends a PROBLEM',
-    tier: 'rotation',
-    program: program('system/tasks/planned.ts'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
-    name: 'task-web',
-    purpose: 'pairbeat add web gives a page that a client trusts, also when it is interrupted',
-    tier: 'rotation',
-    program: program('system/tasks/web.ts'),
+    program: parts({
+      alert: {
+        purpose: 'pairbeat add alert with a real mail server and a login',
+        program: program('system/tasks/alert.ts'),
+      },
+      planned: {
+        purpose: 'add, patch, replace and remove send two mails, and a fault in the middle of a patch sends a PROBLEM',
+        program: program('system/tasks/planned.ts'),
+      },
+      web: {
+        purpose: 'pairbeat add web gives a page that a client trusts',
+        program: program('system/tasks/web.ts'),
+      },
+    }),
     needs: ['hosts'],
     load: 'waits',
   },
@@ -666,14 +651,6 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'compose',
-    purpose: 'A Compose project moves, recovers and survives a power cut, and never runs twice',
-    tier: 'rotation',
-    program: program('system/tasks/compose.ts'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
     name: 'units',
     purpose: 'Only the cluster starts a managed systemd unit, in both modes and after an upgrade',
     tier: 'rotation',
@@ -690,43 +667,47 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
-    name: 'task-data',
-    purpose: 'A unit stays with its local data, and logs or caches are no such data',
-    tier: 'rotation',
-    program: program('system/tasks/data.ts'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
-    name: 'task-independent',
-    purpose: 'A service beside the group, a DNS server in its own group, and timers survive moves',
-    tier: 'rotation',
-    program: program('system/tasks/independent.ts'),
-    needs: ['hosts'],
-    load: 'waits',
-  },
-  {
     name: 'task-services',
-    purpose: 'Services, addresses and a database are added and removed under clients, also with interruptions',
+    purpose: 'pairbeat add service, add address and remove',
     tier: 'rotation',
-    program: program('system/tasks/services.ts'),
-    needs: ['hosts', 'witnesses', 'compiler'],
+    program: parts({
+      group: {
+        purpose: 'Services, addresses and a database are added and removed under clients',
+        program: program('system/tasks/services.ts'),
+        needs: ['witnesses', 'compiler'],
+      },
+      independent: {
+        purpose: 'A service beside the group, a DNS server in its own group, and timers survive moves',
+        program: program('system/tasks/independent.ts'),
+      },
+      data: {
+        purpose: 'A unit stays with its local data, and logs or caches are no such data',
+        program: program('system/tasks/data.ts'),
+      },
+      compose: {
+        purpose: 'A Compose project moves, recovers and survives a power cut, and never runs twice',
+        program: program('system/tasks/compose.ts'),
+      },
+    }),
+    needs: ['hosts'],
     load: 'waits',
   },
   {
     name: 'task-witness',
-    purpose: 'pairbeat add witness with etcd and qnetd in both modes: its mails, its undo and its resumption',
+    purpose: 'pairbeat add witness',
     tier: 'rotation',
-    program: program('system/tasks/witness.ts'),
+    program: parts({
+      servers: {
+        purpose: 'pairbeat add witness with etcd and qnetd in both modes: its mails, its undo and its resumption',
+        program: program('system/tasks/witness.ts'),
+      },
+      watchdog: {
+        purpose: "pairbeat add witness prepares a real softdog, under Ubuntu's blacklist and Raspberry Pi OS's drop-in",
+        program: program('system/tasks/watchdog.ts'),
+        needs: ['kernels'],
+      },
+    }),
     needs: ['hosts', 'witnesses'],
-    load: 'waits',
-  },
-  {
-    name: 'task-watchdog',
-    purpose: "pairbeat add witness prepares a real softdog, under Ubuntu's blacklist and Raspberry Pi OS's drop-in",
-    tier: 'rotation',
-    program: program('system/tasks/watchdog.ts'),
-    needs: ['hosts', 'kernels', 'witnesses'],
     load: 'alone',
   },
   {
@@ -738,50 +719,41 @@ export const suites: readonly Suite[] = [
     load: 'alone',
   },
   {
-    name: 'task-volume-cuts',
-    purpose: 'A folder becomes a volume in spite of a power cut at each step',
+    name: 'volume-pairs',
+    purpose: 'The stories of a volume that need a pair of their own',
     tier: 'rotation',
-    program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up'),
-    needs: ['hosts', 'kernels'],
-    load: 'alone',
-  },
-  {
-    name: 'task-volume-cuts-etcd',
-    purpose: 'The same with etcd and softdog',
-    tier: 'rotation',
-    program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up', '--etcd-first'),
-    needs: ['hosts', 'kernels', 'witnesses'],
-    load: 'alone',
-  },
-  {
-    name: 'task-volume-remove-cut',
-    purpose: 'The host that keeps a removed volume mounts it after a power cut, without the host of the command',
-    tier: 'rotation',
-    program: program('system/tasks/volume.ts', 'remove-cut', '--deadtime', '10'),
-    needs: ['hosts', 'kernels'],
-    load: 'alone',
-  },
-  {
-    name: 'task-volume-no-handler',
-    purpose: "The judge of the volume's stories finds the writes that DRBD loses without its fencing",
-    tier: 'rotation',
-    program: program('system/tasks/volume.ts', 'no-handler', '--deadtime', '10'),
-    needs: ['hosts', 'kernels'],
-    load: 'alone',
-  },
-  {
-    name: 'compose-volume',
-    purpose: "A Compose project's databases on volumes lose no write in ten moves and power cuts, and never run twice",
-    tier: 'rotation',
-    program: program('system/tasks/compose-volume.ts'),
-    needs: ['hosts', 'kernels'],
-    load: 'alone',
-  },
-  {
-    name: 'task-volume-life',
-    purpose: 'The recipes for MariaDB and NFS on a volume, and the commands that grow, repair and remove one',
-    tier: 'rotation',
-    program: program('system/tasks/volume-life.ts'),
+    program: parts({
+      cuts: {
+        purpose: 'A folder becomes a volume in spite of a power cut at each step',
+        program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up'),
+      },
+      'cuts-etcd': {
+        purpose: 'The same with etcd and softdog',
+        program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up', '--etcd-first'),
+        needs: ['witnesses'],
+      },
+      'remove-cut': {
+        purpose: 'The host that keeps a removed volume mounts it after a power cut, without the host of the command',
+        program: program('system/tasks/volume.ts', 'remove-cut', '--deadtime', '10'),
+      },
+      'no-handler': {
+        purpose: "The judge of the volume's stories finds the writes that DRBD loses without its fencing",
+        program: program('system/tasks/volume.ts', 'no-handler', '--deadtime', '10'),
+      },
+      compose: {
+        purpose: "A Compose project's databases on volumes lose no write, and never run twice",
+        program: program('system/tasks/compose-volume.ts'),
+      },
+      life: {
+        purpose: 'The recipes for MariaDB and NFS on a volume, and the commands that grow, repair and remove one',
+        program: program('system/tasks/volume-life.ts'),
+      },
+      cord: {
+        purpose: 'A pulled cord also ends the BMC, and a witness or a power strip covers it',
+        program: program('system/tasks/cord-volume.ts'),
+        needs: ['witnesses'],
+      },
+    }),
     needs: ['hosts', 'kernels'],
     load: 'alone',
   },

@@ -4,6 +4,7 @@ import { projectRoot } from '../support/project-root.ts';
 
 it.each([
   ['an unknown suite', ['lba'], {}, 'There is no suite "lba"'],
+  ['an unknown part', ['packages', 'dep'], {}, 'has no part "dep"'],
   ['its own option after the suite', ['lab', '--failed'], {}, 'must stand before'],
   ['a mistyped second file', ['runner/lock.test.ts', 'typo.test.ts'], {}, 'No test file matches "typo.test.ts"'],
   ['a time for a tier that has no record', ['--tier', 'ci', '--minutes', '5'], {}, '--minutes needs'],

@@ -10,11 +10,12 @@ import { builtVariable } from './built-modules.ts';
 import { withHeartbeat3 } from './heartbeat3.ts';
 import { installRequirements, type RequirementName, requirementsOfOptions, whyUnmet } from './requirements.ts';
 import type { Launch } from './run-job.ts';
-import { type Job, namedFiles } from './selection.ts';
+import { type Job, namedFiles, withParts } from './selection.ts';
 import type { Tier } from './suite.ts';
 
 /** Installs the packages and builds. Returns false if the build fails. */
-export async function prepare(jobs: readonly Job[], tier: Tier): Promise<boolean> {
+export async function prepare(planned: readonly Job[], tier: Tier): Promise<boolean> {
+  const jobs = withParts(planned);
   if (tier !== 'quick') await installRequirements(jobs.flatMap(requirementsOf));
   // Packaging builds dist anew, so it needs no other build, and must not happen while a suite runs.
   const needsPackage = jobs.length > 1 && jobs.flatMap(requirementsOf).includes('hosts');
@@ -63,6 +64,8 @@ function requirementsOf({ suite, args }: Job): RequirementName[] {
 function commandOf({ suite, args }: Job): string[] {
   const { program } = suite;
   switch (program.kind) {
+    case 'parts':
+      throw new Error(`Only a part of ${suite.name} has a command.`);
     case 'script':
       return ['npm', 'run', '--silent', program.name, '--', ...args];
     case 'node':

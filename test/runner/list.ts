@@ -4,13 +4,18 @@ import { requirements } from './requirements.ts';
 import type { Benchmark, Suite } from './suite.ts';
 
 export function listSuites(suites: readonly Suite[]): string {
-  const rows = suites.map(({ name, tier, needs = [], someNeed = [], purpose }) => {
+  const rows = suites.flatMap(({ name, tier, needs = [], someNeed = [], purpose, program }) => {
     const all = [...needs, ...someNeed.map((need) => `(${need})`)];
-    return [name, tier, purpose, all.join(' ')];
+    const parts = Object.entries(program.kind === 'parts' ? program.parts : {});
+    return [
+      [name, tier, purpose, all.join(' ')],
+      ...parts.map(([part, own]) => [`${name} ${part}`, '', own.purpose, own.needs?.join(' ') ?? '']),
+    ];
   });
   return [
     textTable(['SUITE', 'TIER', 'PURPOSE', 'NEEDS'], rows),
     'The gate includes the ci tier, which includes the quick tier. Only some tests need a requirement in parentheses.',
+    'A row without a tier is a part of the suite above it, and can run alone.',
     listRequirements(),
   ].join('\n\n');
 }

@@ -56,6 +56,12 @@ async function main(): Promise<number> {
   const selection = givenSelection() ?? defaultSelection();
   const plan = planOf(suites, selection);
   if (plan === undefined) return runBenchmark();
+  const suite = plan.jobs[0]?.suite;
+  if (suite?.program.kind === 'parts' && args.length > 0) {
+    console.log(listSuites([suite]));
+    if (['--help', '--list'].includes(args[0]!)) return 0;
+    command.error(`The suite "${name}" has no part "${args[0]}". Name a part first, and then its arguments.`);
+  }
   if (args.includes('--help') || args.includes('--list')) return askProgram(plan.jobs[0]!);
   const isRecorded = selection.kind === 'tier' && (plan.tier === 'gate' || plan.tier === 'rotation');
   if (options.minutes !== undefined && !(isRecorded && options.minutes > 0))

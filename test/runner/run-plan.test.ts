@@ -53,6 +53,22 @@ async function run(jobs: Job[], context: Partial<RunContext> = {}, tier: Tier = 
 
 const onlyFailed = { continuation: { unfinished: false, failed: true } };
 
+it('a failed part is named, does not stop the next one, and is the only one that is repeated', async () => {
+  const part = (code: string) => ({ purpose: '', program: { kind: 'node', file: code } as const });
+  const parts = { one: part("check('a', 'failed')"), two: part("check('b')") };
+  const jobs: Job[] = [{ suite: { ...job('both', '').suite, program: { kind: 'parts', parts } }, args: [] }];
+  const TRACE = join(temporaryDirectory(), 'trace');
+  const launchOf: RunContext['launchOf'] = ({ suite: { program } }) => ({
+    argv: [process.execPath, '-e', prelude + (program.kind === 'node' ? program.file : '')],
+    env: { TRACE },
+  });
+  const first = await run(jobs, { launchOf });
+  expect(first).toMatchObject({ hasPassed: false, text: expect.stringMatching(/FAILED +one: a \(both\)/) });
+  parts.one = part("check('a')");
+  expect(await run(jobs, { launchOf, ...onlyFailed })).toMatchObject({ hasPassed: true, count: '2 passed, 0 failed' });
+  expect(readFileSync(TRACE, 'utf8')).toBe('a b a ');
+});
+
 it.each([
   ['computes', 'waits'],
   ['waits', 'computes'],

@@ -3,7 +3,7 @@ import type { Result } from '../support/results.ts';
 import { Progress } from './progress.ts';
 import { type JobContext, runJob } from './run-job.ts';
 import type { RunStore } from './run-store.ts';
-import type { Job, Plan } from './selection.ts';
+import { type Job, type Plan, partsOf } from './selection.ts';
 import type { Suite } from './suite.ts';
 import { type Continuation, isFailure, resultsToKeep } from './verdict.ts';
 
@@ -32,6 +32,24 @@ export async function runPlan(plan: Plan, context: RunContext): Promise<void> {
 
   const begun = new Set<Job>();
 
+  /** The store keeps each part as it does a suite, so a continued run repeats only the parts that need it. */
+  async function runParts(suite: Suite): Promise<Result[]> {
+    const all: Result[] = [];
+    for (const [part, job] of partsOf(suite)) {
+      const { name, program } = job.suite;
+      if (dueJobs({ ...plan, jobs: [job] }, store, { ...continuation, unfinished: true }).length > 0) {
+        const startedMs = performance.now();
+        store.begin(name, resultsToKeep(program, store.results(name), isRepeated));
+        const results = await runJob(job, context);
+        if (interruption.aborted) break;
+        store.complete(name, results, { ms: performance.now() - startedMs, version });
+      }
+      all.push(...store.results(name).map((result) => ({ ...result, name: `${part}: ${result.name}` })));
+      store.begin(suite.name, all);
+    }
+    return all;
+  }
+
   async function runInTurn(load: Suite['load']): Promise<void> {
     for (const job of due.filter(({ suite }) => suite.load === load)) {
       if (interruption.aborted) return;
@@ -42,7 +60,7 @@ export async function runPlan(plan: Plan, context: RunContext): Promise<void> {
       const startedMs = performance.now();
       store.begin(name, resultsToKeep(program, store.results(name), isRepeated));
       progress?.started(name);
-      const results = await runJob(job, context);
+      const results = await (program.kind === 'parts' ? runParts(job.suite) : runJob(job, context));
       if (interruption.aborted) return;
       store.complete(name, results, { ms: performance.now() - startedMs, version });
       context.end?.(name);

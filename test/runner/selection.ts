@@ -38,9 +38,28 @@ export function planOf(suites: readonly Suite[], selection: Selection): Plan | u
   const isPath = name.includes('/') || name.endsWith('.test.ts');
   const suite = isPath ? namedFiles : suites.find((one) => namesOf(one, 'test').includes(name));
   if (suite === undefined) return undefined;
+  const part = partsOf(suite).get(selection.args[0] ?? '');
+  if (part !== undefined)
+    return { name: part.suite.name, tier: tier ?? suite.tier, jobs: [{ ...part, args: selection.args.slice(1) }] };
   const ofTier = tier === undefined ? [] : argsOf(suite, tier);
   const args = [...(isPath ? [name] : ofTier), ...selection.args];
   return { name: suite.name, tier: tier ?? suite.tier, jobs: [{ suite, args }] };
+}
+
+/** Returns a job for each part of a suite, by the part's name. */
+export function partsOf(suite: Suite): Map<string, Job> {
+  const parts = Object.entries(suite.program.kind === 'parts' ? suite.program.parts : {});
+  return new Map(
+    parts.map(([name, part]) => {
+      const needs = [...(suite.needs ?? []), ...(part.needs ?? [])];
+      return [name, { suite: { ...suite, ...part, name: `${suite.name}-${name}`, needs }, args: [] }];
+    }),
+  );
+}
+
+/** Replaces each suite that has parts by those. */
+export function withParts(jobs: readonly Job[]): Job[] {
+  return jobs.flatMap((job) => (job.suite.program.kind === 'parts' ? [...partsOf(job.suite).values()] : job));
 }
 
 export function jobsOf(suites: readonly Suite[], tier: Tier): Job[] {

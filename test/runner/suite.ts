@@ -10,6 +10,8 @@ export type Program =
   | { readonly kind: 'vitest'; readonly paths: readonly string[] }
   /** A built program that reports through test/support/results.ts. `resumes` means that it omits `keptResults()`. */
   | { readonly kind: 'node'; readonly file: string; readonly args?: readonly string[]; readonly resumes?: true }
+  /** Programs on one subject, which run in turn. The suite's first argument selects one, and the others are its own. */
+  | { readonly kind: 'parts'; readonly parts: Readonly<Record<string, Part>> }
   /** An npm script, whose exit code is its only result. */
   | { readonly kind: 'script'; readonly name: string };
 
@@ -33,6 +35,9 @@ export interface Suite {
   /** Further names. Every suite also has the name `test:NAME`. */
   readonly aliases?: readonly string[];
 }
+
+/** A part has the requirements of its suite, and its own. */
+export type Part = Pick<Suite, 'purpose' | 'program' | 'needs'>;
 
 /** A built program that gives no test results, such as a benchmark. */
 export interface Tool {

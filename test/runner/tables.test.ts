@@ -4,12 +4,13 @@ import { expect, it } from 'vitest';
 import { benchmarks } from '../benchmarks.ts';
 import { suites } from '../suites.ts';
 import { projectRoot } from '../support/project-root.ts';
-import { findBenchmark, namesOf, planOf } from './selection.ts';
+import { findBenchmark, namesOf, planOf, withParts } from './selection.ts';
 import { type Suite, type Tier, tiers } from './suite.ts';
 import { pathsOf, suiteOfFile, vitestFiles } from './vitest-files.ts';
 
 const files = vitestFiles();
-const programs = suites.flatMap(({ program }) => (program.kind === 'node' ? [program.file] : []));
+const runnable = withParts(suites.map((suite) => ({ suite, args: [] }))).map(({ suite }) => suite);
+const programs = runnable.flatMap(({ program }) => (program.kind === 'node' ? [program.file] : []));
 const jobsOf = (tier: Tier) => planOf(suites, { kind: 'tier', tier })!.jobs;
 
 it('every test file and every test program belongs to a suite', () => {
@@ -27,7 +28,7 @@ it('every path in the tables exists', () => {
 });
 
 it('no two suites or tiers have the same name', () => {
-  const names = [...tiers, ...suites.flatMap((suite) => namesOf(suite, 'test'))];
+  const names = [...tiers, ...[...new Set([...suites, ...runnable])].flatMap((suite) => namesOf(suite, 'test'))];
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });
 
@@ -58,6 +59,14 @@ it('a named suite gets the arguments of a tier only if that tier is named too', 
   const web = { kind: 'suite', name: 'web', args: ['--json'] } as const;
   expect(planOf(suites, web)).toMatchObject({ tier: 'ci', jobs: [{ args: ['--json'] }] });
   expect(planOf(suites, { ...web, tier: 'ci' })).toMatchObject({ jobs: [{ args: ['--short', '--json'] }] });
+});
+
+it("the first argument selects a part, which gets the other arguments and its suite's requirements", () => {
+  const suite = { program: { args: ['rpm'] }, needs: ['hosts', 'rpm', 'conda'] };
+  expect(planOf(suites, { kind: 'suite', name: 'packages', args: ['rpm', '--json'] })).toMatchObject({
+    name: 'packages-rpm',
+    jobs: [{ suite, args: ['--json'] }],
+  });
 });
 
 it('a suite or a benchmark also has the name of its former npm script', () => {

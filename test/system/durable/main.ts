@@ -1,4 +1,4 @@
-/** `npm test -- durable-STORY [PACKAGE]`: both hosts lose power right after each command that writes, and keep its changes. */
+/** `npm test -- durable STORY [PACKAGE]`: both hosts lose power right after each command that writes, and keep its changes. */
 
 import assert from 'node:assert/strict';
 import { createDurableFiles } from '../../../src/io/files/durable-file.ts';

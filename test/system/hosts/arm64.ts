@@ -1,4 +1,4 @@
-/** `npm test -- package-arm64`: builds the tarball with a Node.js for arm64, and runs a pair under QEMU (arm64.sh). */
+/** `npm test -- packages arm64`: builds the tarball with a Node.js for arm64, and runs a pair under QEMU (arm64.sh). */
 import { join } from 'node:path';
 import { exitCode, reportCheck } from '../../support/results.ts';
 import { arm64Files } from './arm64-files.ts';

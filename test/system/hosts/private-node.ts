@@ -1,5 +1,5 @@
 /**
- * `npm test -- package-deb`, `package-rpm` and `package-tar`: installs a pair, replaces its Node.js under a client, and
+ * `npm test -- packages deb`, `packages rpm` and `packages tar`: installs a pair, replaces its Node.js under a client, and
  * removes Pairbeat from the active node. The Debian package begins with the previous release on Debian 13. The others
  * run on Debian 12, beside its Node.js 18. An agent calls Pairbeat's commands all the time.
  */

@@ -1,4 +1,4 @@
-/** `npm test -- postgresql-15` and `postgresql-17`: faults of a pair with `ocf:pairbeat:PostgreSQL`, under writing clients. */
+/** `npm test -- postgresql 15` and `postgresql 17`: faults of a pair with `ocf:pairbeat:PostgreSQL`, under writing clients. */
 import { join } from 'node:path';
 import { Argument, Command } from 'commander';
 import { projectRoot } from '../../support/project-root.ts';
@@ -27,8 +27,8 @@ const stories: readonly Story[] = [
   witnessStories,
 ].flat();
 
-const command: Command = new Command('npm test -- postgresql-VERSION')
-  .addArgument(new Argument('<version>', 'given by the name of the suite').choices(['15', '17']))
+const command: Command = new Command('npm test -- postgresql')
+  .addArgument(new Argument('<version>', 'the major version of PostgreSQL').choices(['15', '17']))
   .argument('[name...]', 'run only the stories whose names contain one of these texts')
   .option('--package <file>', 'a Debian package, for 15 from npm run package (default: built from this checkout)')
   .option('--list', 'print the names of the stories without running them')

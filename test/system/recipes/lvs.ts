@@ -1,4 +1,4 @@
-/** `npm test -- host-recipes-lvs`: the LVS recipe on the pair of `pairbeat init`, on hosts with their own kernels. */
+/** `npm test -- recipes lvs`: the LVS recipe on the pair of `pairbeat init`, on hosts with their own kernels. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { projectRoot } from '../../support/project-root.ts';

@@ -1,4 +1,4 @@
-/** `npm test -- host-recipes [FOLDER[:MODE]]...`: follows the recipes of the installed package on whole Debian 13 hosts. */
+/** `npm test -- recipes pages [FOLDER[:MODE]]...`: follows the recipes of the installed package on whole Debian 13 hosts. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,4 @@
-/** `npm test -- task-alert [STORY...]`: `pairbeat add alert` and `remove alert`, with OpenSMTPD on a third host. */
+/** `npm test -- task-reports alert [STORY...]`: `pairbeat add alert` and `remove alert`, with OpenSMTPD on a third host. */
 import assert from 'node:assert/strict';
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

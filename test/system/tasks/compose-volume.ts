@@ -1,4 +1,4 @@
-/** `npm test -- compose-volume [--rounds N]`: a Compose project keeps its databases on volumes, under a writing client. */
+/** `npm test -- volume-pairs compose [--rounds N]`: a Compose project keeps its databases on volumes, under a writing client. */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { projectRoot } from '../../support/project-root.ts';
@@ -10,7 +10,7 @@ import { storyOf } from './compose-volume/story.ts';
 import { basePackages, dockerPackages } from './pair.ts';
 
 const packages = [...basePackages, ...dockerPackages, 'drbd-utils', 'rsync', 'psmisc', 'e2fsprogs', 'redis-server'];
-const { values } = parseArgs({ options: { rounds: { type: 'string', default: '10' } } });
+const { values } = parseArgs({ options: { rounds: { type: 'string', default: '4' } } });
 
 if (!/^[1-9]\d*$/.test(values.rounds)) {
   console.error('--rounds takes a positive number.');

@@ -1,4 +1,4 @@
-/** `npm test -- compose`: a Compose project with restart policies, under `pairbeat init` on hosts with Debian's Docker. */
+/** `npm test -- task-services compose`: a Compose project with restart policies, under `pairbeat init` on hosts with Debian's Docker. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * `npm test -- task-cord-volume [witness|strip] [--rounds N] [--deadtime S]`: a pair with a volume loses a host together with
+ * `npm test -- volume-pairs cord [witness|strip] [--rounds N] [--deadtime S]`: a pair with a volume loses a host together with
  * its BMC, under writing clients. The hosts have their own kernels, and the BMCs are the Redfish mock.
  */
 import assert from 'node:assert/strict';

@@ -1,4 +1,4 @@
-/** `npm test -- task-cord [STORY...]`: the README's pair loses a host together with its BMC. `task-cord-volume` has the volume. */
+/** `npm test -- task-fencing cord [STORY...]`: the README's pair loses a host together with its BMC. `volume-pairs cord` has the volume. */
 import assert from 'node:assert/strict';
 import { exitCode } from '../../support/results.ts';
 import { servingHost } from '../first-pair/client.ts';

@@ -1,4 +1,4 @@
-/** `npm test -- task-data [--minutes N]`: a unit stays with its local data, and nothing else counts as data. */
+/** `npm test -- task-services data [--minutes N]`: a unit stays with its local data, and nothing else counts as data. */
 import assert from 'node:assert/strict';
 import { parseArguments } from '../../support/arguments.ts';
 import { exitCode } from '../../support/results.ts';

@@ -1,4 +1,4 @@
-/** `npm test -- task-fencing-agent [STORY...]`: `pairbeat add fencing AGENT` with the stock `fence_eps`, against a mock. `TASK_TRANSCRIPT=1` prints the output. */
+/** `npm test -- task-fencing agent [STORY...]`: `pairbeat add fencing AGENT` with the stock `fence_eps`, against a mock. `TASK_TRANSCRIPT=1` prints the output. */
 import assert from 'node:assert/strict';
 import { checkAnswer, keepStoredFiles } from '../../compatibility/contract/stories.ts';
 import { devicePassword } from '../../support/fence-devices/mocks.ts';

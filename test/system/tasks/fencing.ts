@@ -1,4 +1,4 @@
-/** `npm test -- task-fencing [STORY...]`: `pairbeat add fencing` with the stock agents, on whole hosts. `TASK_TRANSCRIPT=1` prints the output. */
+/** `npm test -- task-fencing devices [STORY...]`: `pairbeat add fencing` with the stock agents, on whole hosts. `TASK_TRANSCRIPT=1` prints the output. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { devicePassword } from '../../support/fence-devices/mocks.ts';

@@ -1,4 +1,4 @@
-/** `npm test -- task-independent`: a service beside the group, a DNS server in a group of its own, and timers. */
+/** `npm test -- task-services independent`: a service beside the group, a DNS server in a group of its own, and timers. */
 import assert from 'node:assert/strict';
 import { Resolver } from 'node:dns/promises';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-/** `npm test -- task-planned [STORY...]`: counts the mails of planned work, and of faults in the middle of it. */
+/** `npm test -- task-reports planned [STORY...]`: counts the mails of planned work, and of faults in the middle of it. */
 import assert from 'node:assert/strict';
 import { exitCode } from '../../support/results.ts';
 import { enterHosts } from '../hosts/enter.ts';

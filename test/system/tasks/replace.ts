@@ -1,4 +1,4 @@
-/** `npm test -- task-replace [STORY]`: replaces hosts under writing clients. Each story needs hosts of its own. */
+/** `npm test -- task-new-hosts replace [STORY]`: replaces hosts under writing clients. Each story needs hosts of its own. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** `npm test -- task-restore`: a pair with many features is backed up, wiped and restored, and real clients judge it. */
+/** `npm test -- task-new-hosts restore`: a pair with many features is backed up, wiped and restored, and real clients judge it. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';

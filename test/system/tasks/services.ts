@@ -1,5 +1,5 @@
 /**
- * `npm test -- task-services [STORY...]`: `pairbeat add service`, `add address` and `remove` on whole hosts, under a client.
+ * `npm test -- task-services group [STORY...]`: `pairbeat add service`, `add address` and `remove` on whole hosts, under a client.
  * A story takes over the pair of the previous one, unless that has failed. `MANUAL_TRANSCRIPT=1` prints the output of the commands.
  */
 import { exitCode } from '../../support/results.ts';

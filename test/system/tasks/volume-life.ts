@@ -1,5 +1,5 @@
 /**
- * `npm test -- task-volume-life [STORY...]`: the recipes with volumes, and the commands that maintain a volume, on hosts with
+ * `npm test -- volume-pairs life [STORY...]`: the recipes with volumes, and the commands that maintain a volume, on hosts with
  * their own kernels. The stories share one pair, and each adds a volume to its group.
  */
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ import { replacement } from './volume-life/replacement.ts';
 
 const stories = { 'own-resource': ownResource, maintenance, replacement, ...volumeRecipes, removal };
 const packages = ['drbd-utils', 'rsync', 'psmisc', 'e2fsprogs', 'lvm2', 'mariadb-server', 'nfs-kernel-server'];
-const { args } = new Command('npm test -- task-volume-life')
+const { args } = new Command('npm test -- volume-pairs life')
   .addArgument(new Argument('[story...]', 'run only these').choices(Object.keys(stories)))
   .parse();
 

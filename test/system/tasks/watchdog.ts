@@ -1,5 +1,5 @@
 /**
- * `npm test -- task-watchdog [STORY...]`: `pairbeat add witness` with a real softdog. node1 imitates Ubuntu, and node2
+ * `npm test -- task-witness watchdog [STORY...]`: `pairbeat add witness` with a real softdog. node1 imitates Ubuntu, and node2
  * Raspberry Pi OS, with softdog in the place of its hardware.
  */
 import assert from 'node:assert/strict';

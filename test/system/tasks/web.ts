@@ -1,4 +1,4 @@
-/** `npm test -- task-web [STORY...]`: `pairbeat add web` and `remove web`, with curl as the client. */
+/** `npm test -- task-reports web [STORY...]`: `pairbeat add web` and `remove web`, with curl as the client. */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * `npm test -- task-witness [STORY...]`: `pairbeat add witness` without ssh. These hosts have no watchdog, so /dev/null
- * answers as one. `task-watchdog` has the real device.
+ * `npm test -- task-witness servers [STORY...]`: `pairbeat add witness` without ssh. These hosts have no watchdog, so /dev/null
+ * answers as one. `task-witness watchdog` has the real device.
  */
 import assert from 'node:assert/strict';
 import { lstatSync } from 'node:fs';

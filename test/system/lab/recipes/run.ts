@@ -7,7 +7,7 @@ import { fetchPafAgent, pafTest } from './paf.lab.test.ts';
 import { postgresqlTests } from './pgsql.lab.test.ts';
 import { redisTests } from './redis.lab.test.ts';
 
-const command = labCommand('recipes').parse();
+const command = labCommand('recipes databases').parse();
 const tests = [...crmServiceTests, ...postgresqlTests, pafTest, ...mariadbTests, ...redisTests];
 
 // The lab has no network.

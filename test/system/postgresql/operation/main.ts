@@ -1,4 +1,4 @@
-/** The suites `postgresql-NAME` about backups and upgrades. Each changes its hosts for good, and so boots its own. */
+/** The suites `postgresql-backups` and `postgresql-upgrade`. Each story changes its hosts for good, and so boots its own. */
 import { join } from 'node:path';
 import { Argument, Command } from 'commander';
 import { projectRoot } from '../../../support/project-root.ts';
@@ -17,8 +17,8 @@ const stories = {
   upgrade: releaseUpgradeStory,
 };
 
-const command: Command = new Command('npm test -- postgresql-NAME')
-  .addArgument(new Argument('<name>', 'given by the name of the suite').choices(Object.keys(stories)))
+const command: Command = new Command('npm test -- postgresql-backups')
+  .addArgument(new Argument('<name>', 'the story').choices(Object.keys(stories)))
   .parse();
 const [name] = command.processedArgs as [keyof typeof stories];
 const firstPackage: string | undefined = name === 'upgrade' ? earlierPackage(undefined) : undefined;

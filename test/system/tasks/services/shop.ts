@@ -1,4 +1,4 @@
-/** What the stories of `task-services` share: a second web server, and the checks of a unit's state. */
+/** What the stories of `task-services group` share: a second web server, and the checks of a unit's state. */
 import assert from 'node:assert/strict';
 import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
