@@ -91,7 +91,7 @@ export function worthTakingOver(held: readonly ClusterResource[], self: string, 
 }
 
 /**
- * Leaves out what does not speak against an attempt: the peer's failed stops, which fencing ends, and a failed device,
+ * Leaves out what does not speak against an attempt: the peer's failed stops and its shutdown, which fencing ends, and a failed device,
  * which is retried. A replica of PostgreSQL or DRBD is judged by its promotion score, which outlasts the stream from a sick primary.
  */
 function asIfFenced(node: NodeState): NodeState {
@@ -106,6 +106,7 @@ function asIfFenced(node: NodeState): NodeState {
     devices.set(name, health.state === 'failing' ? { ...health, state: 'ok' } : health);
   const report = peer.report && {
     ...peer.report,
+    stage: peer.report.stage === 'leaving' ? ('member' as const) : peer.report.stage,
     groups: peer.report.groups.map((one) =>
       one.ownership === 'stopFailed' ? { ...one, ownership: 'stopping' as const } : one,
     ),

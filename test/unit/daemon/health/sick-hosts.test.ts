@@ -123,6 +123,19 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       expect(holders(pair)).toBe('node1');
     }));
 
+  it.each([
+    ['shutdown', 'device', 34],
+    ['shutdown', 'watchdog', 68],
+    ['standby', 'device', 34],
+  ] as const)('fences a host whose %s hangs on its disk (%s)', (order, protection, seconds) =>
+    withPair(protection, async (pair) => {
+      hang(pair, 'stop');
+      await endure(pair, 'node1', 'hungDisk', 2);
+      void (order === 'shutdown' ? pair.stop('node1') : pairbeat(pair, 'node1', 'standby'));
+      expect(await endure(pair, 'node1', 'hungDisk', seconds)).toBe(fenced);
+    }),
+  );
+
   it('retries a device that has failed', () =>
     withPair('device', async (pair) => {
       pair.fenceDevicesAnswer = false;
