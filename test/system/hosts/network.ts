@@ -36,6 +36,7 @@ async function filter(table: string, matches: Readonly<Record<string, string>>):
 
 export class Network {
   readonly #attached = new Set<number>();
+  readonly #tapped = new Set<number>();
   readonly #pulled = new Set<string>();
   readonly #blocked = new Set<Link>();
   #queue: Promise<unknown> = Promise.resolve();
@@ -135,6 +136,7 @@ export class Network {
         `tuntap add ${portOf(host, link)} mode tap`,
         `link set ${portOf(host, link)} master ${switchOf(link)}`,
       ]);
+      this.#tapped.add(host);
       await ip([...taps, ...this.#portSettings(host)]);
       this.#attached.add(host);
       return links.map((link) => portOf(host, link));
@@ -151,10 +153,17 @@ export class Network {
   }
 
   #portSettings(host: number): string[] {
-    return links.flatMap((link) => [
-      `link set ${portOf(host, link)} type bridge_slave isolated ${host <= 2 && this.#blocked.has(link) ? 'on' : 'off'}`,
-      `link set ${portOf(host, link)} ${this.#pulled.has(portOf(host, link)) ? 'down' : 'up'}`,
-    ]);
+    return links.flatMap((link) => {
+      const [set, isPulled] = [`link set ${portOf(host, link)}`, this.#pulled.has(portOf(host, link))];
+      // User Mode Linux gives up a device for good if it boots while the tap is down.
+      if (isPulled && this.#tapped.has(host)) return [`${set} nomaster`];
+      const isolated = host <= 2 && this.#blocked.has(link) ? 'on' : 'off';
+      return [
+        `${set} master ${switchOf(link)}`,
+        `${set} type bridge_slave isolated ${isolated}`,
+        `${set} ${isPulled ? 'down' : 'up'}`,
+      ];
+    });
   }
 
   #change(change: () => unknown): Promise<void> {
