@@ -187,10 +187,10 @@ export const suites: readonly Suite[] = [
     program: program('system/random/main.ts'),
     args: {
       ci: ['--seed', '7', '--rounds', '3'],
-      gate: ['--seed', '121', '--seeds', '6', '--rounds', '6'],
+      gate: ['--seed', '186', '--seeds', '6', '--rounds', '6'],
       rotation: ['--seed', '10', '--seeds', '12', '--rounds', '10'],
     },
-    needs: ['hosts', 'witnesses', 'compiler'],
+    needs: ['hosts', 'kernels', 'witnesses', 'compiler'],
     load: 'waits',
   },
   {
@@ -223,7 +223,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'volume',
     purpose: 'A volume on real DRBD loses no write, and gives way to hung disks, an ext4 error and a power cut',
-    tier: 'ci',
+    tier: 'gate',
     program: program(
       'system/tasks/volume.ts',
       ...['bystanders', 'hung-secondary', 'hung-primary', 'ext4-error'].map((name) => `strip/${name}`),

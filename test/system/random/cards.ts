@@ -283,8 +283,7 @@ const faults: Readonly<Record<string, Fault>> = {
     ...lostHost,
   }),
   'killed-nginx': { begin: (_, { site }) => send('SIGKILL', site.hosts, 'nginx'), forces: 1, noticeS: 10 },
-  // Only a request finds it, and the pair with a volume has none.
-  'hung-nginx': inNamespaces({ begin: (_, { site }) => send('SIGSTOP', site.hosts, 'nginx'), noticeS: 25 }),
+  'hung-nginx': { begin: (_, { site }) => send('SIGSTOP', site.hosts, 'nginx'), noticeS: 25 },
   'killed-database': {
     fits: (plan) => having('postgresql')(plan) || hasVolume(plan),
     begin: (host) => void host.run(['pkill', '-KILL', '-x', 'postgres|mariadbd']),

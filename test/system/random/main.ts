@@ -26,12 +26,19 @@ const { values } = parseArguments({
     seeds: { type: 'string', default: '1' },
     first: { type: 'string', default: '1' },
     rounds: { type: 'string', default: '10' },
+    cards: { type: 'string' },
     list: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
     controls: { type: 'boolean', default: false },
   },
 });
 const seed: number = Number(values.seed);
+const only: readonly string[] | undefined = values.cards?.split(',');
+
+if (only?.some((name) => !Object.hasOwn(cards, name))) {
+  console.error(`--cards takes some of these, separated by commas: ${Object.keys(cards).join(' ')}`);
+  process.exit(2);
+}
 
 if (Number(values.seeds) > 1) {
   // Each pair needs a lab of its own. Of two equal options, the later one counts.
@@ -49,7 +56,9 @@ const rounds: readonly Round[] = values.controls
       ...{ number: index + 1, hasTrial },
       actions: [{ card, on: 'active', atMs: 0 }],
     }))
-  : Array.from({ length: Number(values.rounds) }, (_, index) => drawRound(seed, plan, Number(values.first) + index));
+  : Array.from({ length: Number(values.rounds) }, (_, index) =>
+      drawRound(seed, plan, Number(values.first) + index, only),
+    );
 const title: string = values.controls ? 'controls' : `seed ${seed}`;
 const nameOf = (round: Round): string => `${title}, round ${round.number}: ${describeRound(round)}`;
 
@@ -74,7 +83,10 @@ async function explain({ site }: RandomPair, { number }: Round, { notes }: Playe
     console.log(`--- ${host.name}: pairbeat timeline\n${stdout}${stderr}`);
   }
   keepLogs(site, number);
-  if (!values.controls) console.log(`To repeat it: npm test -- random --seed ${seed} --first ${number} --rounds 1`);
+  if (!values.controls)
+    console.log(
+      `To repeat it: npm test -- random --seed ${seed} --first ${number} --rounds 1${only ? ` --cards ${only}` : ''}`,
+    );
 }
 
 /** Returns whether another round can follow. */

@@ -1,6 +1,6 @@
 /** Draws the pair and its rounds. Each round has a stream of its own, so that it can be repeated alone. */
 import { Draw } from '../../../src/simulator/world/draw.ts';
-import { cards, isFault } from './cards.ts';
+import { cards, type Fault, isFault } from './cards.ts';
 import { featureCards } from './features.ts';
 import type { PairPlan } from './pair.ts';
 
@@ -36,17 +36,21 @@ export function drawPair(seed: number): PairPlan {
   return { ...base, features: Object.keys(featureCards).filter(isDrawn) };
 }
 
-export function drawRound(seed: number, pair: PairPlan, number: number): Round {
+export function drawRound(seed: number, pair: PairPlan, number: number, only?: readonly string[]): Round {
   const draw = new Draw(seed, `round ${number}`);
   const deck = Object.entries(cards).flatMap(([name, { fits, weight = 1 }]) =>
-    fits?.(pair) === false ? [] : Array<string>(weight).fill(name),
+    fits?.(pair) === false || only?.includes(name) === false ? [] : Array<string>(weight).fill(name),
   );
   const fitting = [...new Set(draw.shuffled(deck))];
   const isOfDisk = (name: string): boolean => 'isOfDisk' in cards[name]!;
   const names = fitting.filter((name) => !isOfDisk(name) || name === fitting.find(isOfDisk));
-  const count = draw.pick([1, 2, 2, 2, 3, 3]);
+  // Most faults between features have this form: one host is unwell for a while, and meanwhile a host goes down.
+  const isUnwell = (name: string): boolean => ((cards[name] as Fault).noticeS ?? 0) >= 15;
+  const leading = [names.find(isUnwell), names.find((name) => ['power-cut', 'reboot', 'standby'].includes(name))];
+  const first = draw.chance(0.4) ? leading.filter((name) => name !== undefined) : [];
+  const count = Math.max(first.length, draw.pick([1, 2, 2, 2, 3, 3]));
   let atMs = 0;
-  const actions = names.slice(0, count).map((name, index): Action => {
+  const actions = [...new Set([...first, ...names])].slice(0, count).map((name, index): Action => {
     const card = cards[name]!;
     // Races need short distances, and the reactions to a fault need long ones.
     if (index > 0) atMs += Math.round(draw.logUniform(50, 20_000));

@@ -27,5 +27,5 @@ export async function setUpVolume(site: KernelSite, plan: PairPlan): Promise<Ran
     hasData: true,
   };
   const [services, checks] = [new Map([['volume', volume]]), new Map([['volume', () => pair.recovers()]])];
-  return { site, plan, witness, services, checks, promises: new Map(), slowness: 3 };
+  return { site, plan, witness, services, checks, promises: new Map(), slowness: 2 };
 }
