@@ -168,8 +168,9 @@ export const agentMessages: MessageTable = {
   },
   'guardian-acted': {
     what: 'The daemon did not respond for too long, so the guardian released the addresses and stopped the other resources[ ({addresses} of {held} resources were addresses)].',
-    meaning: 'The peer takes over.',
-    advice: 'Check the log for the reason why the daemon exited or hung, then start it again.',
+    meaning: 'The peer may have taken them over.',
+    advice:
+      'Find in the log why the daemon exited or hung, and start it if it does not run. Then run "pairbeat cleanup", which ends this alarm.',
   },
   'address-release-failed': {
     what: 'The guardian could not release an address: {reason} ({outcome}).',

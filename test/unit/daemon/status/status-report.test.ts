@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { defaultWeightAndSite } from '../../../../src/daemon/state/host-cache.ts';
 import { buildStatus } from '../../../../src/daemon/status/status-report.ts';
+import { describe as describeMessage } from '../../../../src/messages/catalogue.ts';
 import type { NodeReport, StatusReport } from '../../../../src/protocol/status.ts';
 import { expectGolden } from '../../../support/golden.ts';
 import { address, bootPair, createFakeDaemon, type FakeDaemon, pass, restoreTime, stopTime } from '../fake-daemon.ts';
@@ -165,6 +166,7 @@ describe('status', () => {
     expect(theirs(status)).toEqual(['unknown', 'unknown']);
     expect(status.resourceStatus).toBe('transition');
     expect(status.alarms.map(({ code }) => code)).toEqual(['guardian-acted']);
+    expect(describeMessage(status.alarms[0]!).advice).toContain('"pairbeat cleanup"');
     expect(status.protection.state).toBe('CANNOT FAIL OVER');
   });
 
