@@ -10,10 +10,9 @@
  */
 
 import { writesSharedData } from '../core/agent-kit/traits.ts';
-import { derived } from '../core/base/derived.ts';
 import { compareText } from '../core/base/types.ts';
 import { isForScheduler } from '../core/cib/limits/expanded-size.ts';
-import type { Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
+import type { Clone, Constraint, Group, NvSet, Primitive } from '../core/cib/model.ts';
 import { infinity, parseDurationMs } from '../core/cib/values.ts';
 import type { CrmResource } from '../core/config/crm-configuration.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
@@ -54,6 +53,7 @@ interface Context {
   readonly nodeId: string;
   /** The local node's attributes, for parameters that rules select. */
   readonly nodeAttributes: ReadonlyMap<string, string>;
+  readonly preferences: ReadonlyMap<string, readonly string[]>;
 }
 
 /** A primitive, with the group or clone around it. */
@@ -80,6 +80,7 @@ export function prepareResources(
     node,
     nodeId: definition?.id ?? node.name,
     nodeAttributes,
+    preferences: preferencesIn(cluster, configuration.constraints),
   };
   // The node's position gives the number of its instance of an anonymous clone.
   const nodeIndex = Math.max(
@@ -164,7 +165,7 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   const within = id === primitive.id ? parents : [primitive.id, ...parents];
   const failureTimeoutMs = parseDurationMs(meta.get('failure-timeout')) || undefined;
   const skipsProbe = forbidsDiscovery(cluster, id, node.name);
-  const preferences = [id, ...within].flatMap((name) => preferencesIn(cluster).get(name) ?? []);
+  const preferences = [id, ...within].flatMap((name) => context.preferences.get(name) ?? []);
   const common = {
     ...(preferences.length === 0 ? {} : { preferences }),
     agent: agentText(agent),
@@ -205,15 +206,21 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   });
 }
 
-/** A ban is left out: no wait delays it, and DRBD's fence handler writes one without an administrator. */
-const preferencesIn = derived(({ locations }: ClusterState): ReadonlyMap<string, readonly string[]> => {
+/**
+ * Leaves out what can appear without an administrator: a ban, which DRBD's fence handler writes and no wait delays, and
+ * the score of a rule, which follows the date or an agent's attribute. The rule of a move only ends it.
+ */
+function preferencesIn({ locations }: ClusterState, constraints: readonly Constraint[]): Context['preferences'] {
+  const isFixed = (one: Constraint): boolean =>
+    one.kind === 'location' && (one.id.startsWith('cli-prefer-') || (one.rules.length === 0 && !one.lifetime));
+  const fixed = new Set(constraints.filter(isFixed).map(({ id }) => id));
   const found = new Map<string, string[]>();
   for (const { id, resource, scores } of locations)
     for (const [node, score] of scores)
-      if (score !== 0 && score !== -infinity)
+      if (fixed.has(id) && score !== 0 && score !== -infinity)
         found.set(resource.id, [...(found.get(resource.id) ?? []), `${id} ${node.name} ${score}`]);
   return found;
-});
+}
 
 /**
  * Returns whether a location of the resource, its group or its clone forbids probes on the node: one with

@@ -407,6 +407,21 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
 
   if (mode === 'crm')
     it.each([
+      ['a date', () => `date gt ${new Date(Date.now() + 40_000).toISOString().slice(0, 19)}Z`],
+      ['an attribute', () => 'data-status eq LATEST'],
+    ])('keeps the hold when %s makes an old rule apply', (_, rule) =>
+      withPair('device', async (pair) => {
+        const added = await crm(pair, 'node1', ['configure', ...`location old web rule 100: ${rule()}`.split(' ')]);
+        expect(added).toMatchObject({ code: 0 });
+        await endure(pair, 'node1', 'failedDisk', 25);
+        expect(await endure(pair, 'node1', undefined, 20)).toBe(moved);
+        await crm(pair, 'node1', ['node', 'attribute', 'node1', 'set', 'data-status', 'LATEST']);
+        expect(await endure(pair, 'node1', undefined, 3)).toBe(moved);
+      }),
+    );
+
+  if (mode === 'crm')
+    it.each([
       ['hungDisk', 'runs on node2, fenced: node1'],
       ['failedDisk', 'runs on node1,node2, fenced: '],
     ] as const)(
