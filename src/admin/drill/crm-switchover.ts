@@ -106,7 +106,7 @@ function withPrimariesHeld(cib: Cib, { resources }: ClusterModel, { to }: Round)
   const free = withoutBans(cib);
   const node = findNode(cib, to)?.uname ?? to;
   const returning = resources.filter(
-    (resource) => resource.replication?.redundant === false && unsafeMovesBy([resource], cib, free).length > 0,
+    (resource) => resource.replication?.redundant === false && unsafeMovesBy([resource], cib, free, true).length > 0,
   );
   return [...rolesOf(returning)].reduce(
     (held, [resource, role]) => withPreference(held, { resource, node, role }, 'INFINITY'),

@@ -52,7 +52,7 @@ export async function openCrmMode(context: Omit<Pair, 'mode'>): Promise<Result<M
       return (
         replicationObstacle(units, [
           ...unsafeMoves(primariesOf(cib, before, units), peerOf(before, to)),
-          ...unsafeMovesBy(before.resources, cib, moved),
+          ...unsafeMovesBy(before.resources, cib, moved, true),
         ]) ??
         refusalBy(cib, wouldBeAbsent(moved, units, spelled(to)), to) ??
         displacement(units, wouldBeAbsent(moved, unitsOf(before)))

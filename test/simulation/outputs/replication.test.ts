@@ -9,6 +9,7 @@ import { runCrmCommand } from '../../../src/cli/common/pacemaker/command.ts';
 import { runHandover } from '../../../src/cli/heartbeat/handover.ts';
 import { crmCommands } from '../../../src/cli/pacemaker/all-crm-commands.ts';
 import { success } from '../../../src/core/base/result.ts';
+import { settingAttribute, sicknessAttribute } from '../../../src/core/health/report.ts';
 import { exitCodes } from '../../../src/protocol/exit-codes.ts';
 import { unloggedItem } from '../../../src/protocol/readiness.ts';
 import type { StatusReport } from '../../../src/protocol/status.ts';
@@ -295,6 +296,23 @@ describe('a promotable clone', { timeout }, () => {
       const file = `${shadows.CIB_shadow_dir}/draft.xml`;
       writeFileSync(file, readFileSync(file, 'utf8').replace('<constraints>', `$&${ban}`));
       await expectOnlyForcedMove(site, ['crm_shadow', '--commit', 'draft', '--force'], shadows);
+    }));
+
+  it('refuses only a change that ends the hold which keeps an unlogged table from a failback', () =>
+    withUnloggedTable(async (site) => {
+      const sickness = JSON.stringify({ stage: 'recovering', kind: 'failedDisk', cause: 'its disk has failed' });
+      for (const [name, value] of Object.entries({ [settingAttribute]: '1 on', [sicknessAttribute]: sickness }))
+        void site.pair.services.get('node2')!.command!({ verb: 'attribute', name, value, isHidden: true }, 'a probe');
+      await site.pair.pass(1000);
+      await output(site, 'crm -F configure location office service rule inf: #uname eq node2');
+      await site.settle();
+      expect(site.nodesRunning('web')).toEqual(['node1']);
+      const harmless = await pacemakerCommand(site.pair, 'node1', 'crm_attribute', '-N', 'node1', '-n', 'a', '-v', 'b');
+      await site.settle();
+      expect(site.nodesRunning('web')).toEqual(['node1']);
+      expect(harmless).toMatchObject({ code: 0, error: '' });
+      const location = '<rsc_location id="new" rsc="service" node="node2" score="1"/>';
+      await expectOnlyForcedMove(site, ['cibadmin', '--create', '-X', location]);
     }));
 
   it.each(['OCF_RESOURCE_INSTANCE', 'DRBD_RESOURCE'])('refuses no change of a program that has %s', (name) =>

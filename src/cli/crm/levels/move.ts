@@ -121,7 +121,8 @@ function move(call: Call): Promise<number> {
       printWarning(context, '"force" bans no node. To keep the resource off its current node, use "crm resource ban".');
     const keepsConstraint = expiresAt !== undefined || options.has('--sticky');
     if (source.isLive && !keepsConstraint && !context.options.dryRun) {
-      if (!(await confirmChange(call, snapshot.cib, moveResource(snapshot.cib, request.value)))) return exitCodes.error;
+      if (!(await confirmChange(call, snapshot.cib, moveResource(snapshot.cib, request.value), true)))
+        return exitCodes.error;
       const change = temporaryChange(source);
       return moveOnce(call, snapshot, request.value, change).finally(change.stopRenewing);
     }

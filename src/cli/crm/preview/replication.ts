@@ -55,9 +55,9 @@ export async function confirmUnsafeMoves(call: Call, moves: readonly Problem[]):
 }
 
 /** Without a clone, the daemon is not asked about an edit of the resources, so that not every command pays for it. */
-export async function confirmChange(call: Call, before: Cib, after: Cib): Promise<boolean> {
+export async function confirmChange(call: Call, before: Cib, after: Cib, endsHolds?: true): Promise<boolean> {
   const { resources } = before.configuration;
   if (!resources.some(({ kind }) => kind === 'clone') && !isDeepStrictEqual(resources, after.configuration.resources))
     return true;
-  return confirmUnsafeMoves(call, unsafeMovesBy(await liveResources(call), before, after));
+  return confirmUnsafeMoves(call, unsafeMovesBy(await liveResources(call), before, after, endsHolds));
 }
