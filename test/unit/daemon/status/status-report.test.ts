@@ -166,7 +166,7 @@ describe('status', () => {
     expect(theirs(status)).toEqual(['unknown', 'unknown']);
     expect(status.resourceStatus).toBe('transition');
     expect(status.alarms.map(({ code }) => code)).toEqual(['guardian-acted']);
-    expect(describeMessage(status.alarms[0]!).advice).toContain('"pairbeat cleanup"');
+    expect(describeMessage({ ...status.alarms[0]!, fields: {} }).advice).toContain('"pairbeat cleanup"');
     expect(status.protection.state).toBe('CANNOT FAIL OVER');
   });
 
