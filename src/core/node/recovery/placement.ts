@@ -129,10 +129,10 @@ export function endWaits(state: NodeState, keys: readonly string[]): void {
 /** Only a new location does so, because a forgotten one would undo every rescue. */
 export function endWaitsForMoves(state: NodeState, former: NodeOptions): void {
   if ((state.recovery === undefined && !awaitsDoubtedDevice(state)) || former.awaitsCib === true) return;
-  const isNew = (key: string): boolean => {
-    const [now, before] = [state.options, former].map(({ crm }) => crmResource(crm, key)?.preferences);
-    return now?.some((one) => !before?.includes(one)) === true;
-  };
+  // A new member of a group inherits its old locations.
+  const known = new Set(former.crm?.resources.flatMap(({ preferences = [] }) => preferences));
+  const isNew = (key: string): boolean =>
+    crmResource(state.options.crm, key)?.preferences?.some((one) => !known.has(one)) === true;
   endWaits(
     state,
     servicesOf(state).flatMap(({ keys }) => keys.filter(isNew)),

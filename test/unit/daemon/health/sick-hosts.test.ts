@@ -421,6 +421,20 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     );
 
   if (mode === 'crm')
+    it('keeps the hold when a group with an old location gets a member', () =>
+      withPair('device', async (pair) => {
+        await crm(pair, 'node1', ['-F', 'configure', 'group', 'shop', 'web']);
+        await crm(pair, 'node1', ['configure', 'location', 'first', 'shop', '1:', 'node1']);
+        await endure(pair, 'node1', 'failedDisk', 25);
+        expect(await endure(pair, 'node1', undefined, 20)).toBe(moved);
+        const file = join(pair.machines.node1.runDir, 'member.crm');
+        writeFileSync(file, 'primitive mail ocf:test:Recorder\ngroup shop web mail\n');
+        expect(await crm(pair, 'node1', ['-F', 'configure', 'load', 'update', file])).toMatchObject({ code: 0 });
+        await pair.pass(3000);
+        expect([holders(pair), pair.machines.node2.running.size]).toEqual(['node2', 2]);
+      }));
+
+  if (mode === 'crm')
     it.each([
       ['hungDisk', 'runs on node2, fenced: node1'],
       ['failedDisk', 'runs on node1,node2, fenced: '],
