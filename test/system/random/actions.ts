@@ -31,6 +31,8 @@ export class Actions {
   /** Whether a card lasts that may make a service wait, and one that the pair cannot know of. */
   mayWait: boolean = false;
   hasHiddenFault: boolean = false;
+  /** Whether a fault lasts that takes a host out of contact. A host that is only unwell can be fenced. */
+  hasAbsentHost: boolean = false;
   /** The time by which the pair should have noticed every fault. */
   noticedMs: number = 0;
   readonly #repairs: (() => unknown)[] = [];
@@ -59,6 +61,7 @@ export class Actions {
     for (const host of this.#pair.site.hosts) if (host instanceof Host) host.disk.unhang();
     await Promise.all(this.#repairs.splice(0).map(async (repair) => repair()));
     this.disabled.clear();
+    this.hasAbsentHost = false;
   }
 
   #notice(seconds: number = 0): void {
@@ -79,6 +82,7 @@ export class Actions {
     if (repair === undefined) return;
     if (endsAfterMs === undefined) {
       for (const each of hosts) this.disabled.add(each);
+      this.hasAbsentHost ||= hosts.length > 0 && noticeS === undefined;
       return void this.#repairs.push(() => repair(host, this.#pair));
     }
     await sleep(endsAfterMs);

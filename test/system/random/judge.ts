@@ -181,7 +181,8 @@ export class Judge {
       if (services.some((name) => this.#observer.failingSinceMs.has(name))) failedMs = performance.now();
       return performance.now() > failedMs + steadyMs;
     };
-    const mayWait = struck.size === 2 || this.#actions.mayWait;
+    // A host that has had a fault of its own may lack the right to serve without its peer.
+    const mayWait = (struck.size === 2 && this.#actions.hasAbsentHost) || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.
     const leftMs = sinceMs + (mayWait ? statusLagMs : this.#boundMs) - performance.now();
     if (await within(Math.max(0, leftMs) + 2 * steadyMs, areServed, 200)) return;
