@@ -48,7 +48,7 @@ export interface UnitState {
   readonly sub: string;
   /** How the last run ended, such as `success`, `exit-code`, `signal` or `timeout`. */
   readonly result: string;
-  /** The unit's main or control process exists, whatever the active state is. */
+  /** The unit has a process that a stop should end, whatever the active state is. */
   readonly hasProcess: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Performs a start, stop or status operation on a systemd unit, for `script-runner.ts`. A start has succeeded if the
- * unit is active after its job, and a stop if it is inactive or failed, and has no main or control process left. A unit
+ * unit is active after its job, and a stop if it is inactive or failed, and has no process left. A unit
  * in transition (`activating` or `deactivating`) counts as neither running nor stopped
  * (docs/configure/systemd-units.md).
  */
@@ -127,8 +127,9 @@ function failed({ timedOut, message, exitCode }: JobResult, summary: string): Sc
 }
 
 /** Formats systemd's LoadState, ActiveState, SubState and Result, such as `failed (failed), result exit-code`. */
-function describeState({ load, active, sub, result }: UnitState): string {
+function describeState({ load, active, sub, result, hasProcess }: UnitState): string {
   const extra = load === 'loaded' || load === '' ? [] : [load];
   if (result !== '' && result !== 'success') extra.push(`result ${result}`);
+  if (hasProcess && ['inactive', 'failed'].includes(active)) extra.push('and a process of it still runs');
   return `${active} (${sub})${extra.length > 0 ? `, ${extra.join(', ')}` : ''}`;
 }

@@ -8,12 +8,22 @@
  * whether systemd could start it.
  */
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
+import { textAt } from '../health/kernel-files.ts';
 import { type ProcessResult, runAgentProcess } from '../process/agent-process.ts';
 import { summarizeOutput } from '../process/output-summary.ts';
 import { definitionProperties, parseUnitDefinition } from './unit-definition.ts';
 
 const nonInteractive = ['--no-ask-password', '--no-pager'] as const;
-const properties = ['LoadState', 'ActiveState', 'SubState', 'Result', 'MainPID', 'ControlPID'] as const;
+const properties = [
+  'LoadState',
+  'ActiveState',
+  'SubState',
+  'Result',
+  'MainPID',
+  'ControlPID',
+  'ControlGroup',
+  'KillMode',
+] as const;
 
 /** `run` calls `systemctl` with the given arguments, and is responsible for the timeout and the environment. */
 export function createSystemctl(run: (args: readonly string[]) => Promise<ProcessResult>): ServiceManager {
@@ -81,8 +91,18 @@ function parseUnitState(output: string): UnitState | UnitUnknown {
     sub: values.get('SubState') ?? '',
     result: values.get('Result') ?? '',
     // The control process runs a command such as `ExecStop=`. Either process may exist in any active state.
-    hasProcess: ['MainPID', 'ControlPID'].some((name) => Number(values.get(name) ?? 0) > 0),
+    hasProcess: ['MainPID', 'ControlPID'].some((name) => Number(values.get(name) ?? 0) > 0) || hasSurvivor(values),
   };
+}
+
+/**
+ * systemd forgets a process that has outlived the last timeout of a stop, as with `SendSIGKILL=no` or on a hung disk.
+ * The other kill modes leave processes on purpose, such as the logins of ssh.
+ */
+function hasSurvivor(values: ReadonlyMap<string, string>): boolean {
+  const [group, mode = ''] = [values.get('ControlGroup'), values.get('KillMode')];
+  if (!group || !(['control-group', 'mixed'].includes(mode) || values.get('Result') === 'timeout')) return false;
+  return /^populated 1$/m.test(textAt(`/sys/fs/cgroup${group}/cgroup.events`));
 }
 
 /**

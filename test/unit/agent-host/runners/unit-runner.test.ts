@@ -49,7 +49,7 @@ describe('a unit', () => {
     expect(await run('status')).toMatchObject({ outcome: 'not-running' });
     expect(calls()[0]).toBe('--no-ask-password --no-pager start -- web.service');
     expect(calls()[1]).toBe(
-      '--no-ask-password --no-pager show --property=LoadState,ActiveState,SubState,Result,MainPID,ControlPID -- web.service',
+      '--no-ask-password --no-pager show --property=LoadState,ActiveState,SubState,Result,MainPID,ControlPID,ControlGroup,KillMode -- web.service',
     );
   });
 
@@ -79,6 +79,23 @@ describe('a unit', () => {
     setUnit(directory, 'web.service', state);
     expect(await run('status')).toMatchObject({ outcome });
   });
+
+  // After its last timeout, systemd forgets the main process, which SendSIGKILL=no or a hung disk has left alive.
+  it.each([
+    ['control-group', 'timeout', 1, 'failed'],
+    ['mixed', 'exit-code', 1, 'failed'],
+    ['process', 'timeout', 1, 'failed'],
+    ['process', 'success', 1, 'done'],
+    ['control-group', 'timeout', 0, 'done'],
+  ])(
+    'with KillMode=%s, Result=%s and a group that is populated %d, ends its stop as %s',
+    async (KillMode, Result, count, outcome) => {
+      writeFileSync(join(directory, 'cgroup.events'), `populated ${count}\nfrozen 0\n`);
+      const state = { ActiveState: 'active', KillMode, Result, ControlGroup: `/../../..${directory}` };
+      setUnit(directory, 'web.service', state, { afterStop: 'failed' });
+      expect(await run('stop')).toMatchObject({ outcome });
+    },
+  );
 
   it('that does not exist cannot be started, and has nothing to stop', async () => {
     expect(await run('start')).toMatchObject({ outcome: 'failed', reason: expect.stringContaining('not found') });
