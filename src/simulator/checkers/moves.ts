@@ -168,7 +168,9 @@ export class Moves implements Checker {
         `${what} in a ${departure.isRecovery ? 'recovery' : 'failback'}, ${afterS} s after recovery move ${surely.moves}`,
       );
     }
-    if (!departure.isForOther) countInFirstHour(world, service, serviceOf(world, group), what);
+    // A cleanup ends the hold, so the failback that follows at once is the administrator's.
+    const isByCleanup = !departure.isRecovery && sinceUs < this.#cleanedUs + usPerSecond;
+    if (!departure.isForOther && !isByCleanup) countInFirstHour(world, service, serviceOf(world, group), what);
     if (!departure.isRecovery) return hasFled ? world.count('failback after a recovery move') : undefined;
     if (isSick(world, holder)) service.rescuedUs[holder] = nowUs;
     service.surely = counted(surely, nowUs + lagUs, sinceUs - lagUs);

@@ -20,6 +20,10 @@ it('lets a paused service follow the others from a sick host on which it was sti
   expect(runComplaints(complaintsPlan(300_603_796, false)).violation).toBeUndefined();
 });
 
+it("leaves the failback after a cleanup out of the moves of a fault's first hour", () => {
+  expect(runComplaints(complaintsPlan(300_702_332, true)).violation).toBeUndefined();
+});
+
 describe.each([false, true])('a sick host that boots within the deadtime after its reset (crm: %s)', (isCrm) => {
   /** Returns the nodes that start the address after the reset, in their order. */
   function startsAfterReset(losesPowerAfterUs?: number): string[] {
