@@ -5,7 +5,7 @@
  */
 
 import { arm } from '../../base/timers.ts';
-import { usPerSecond } from '../../base/types.ts';
+import { usPerMs, usPerSecond } from '../../base/types.ts';
 import { awaitedAttribute } from '../../health/report.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
@@ -63,12 +63,17 @@ export function settleChecks(state: NodeState): void {
 
 /**
  * A host that was sick may boot before the peer has taken its group over. Returns `offer` while its hold lasts, and
- * `wait` until the peer's attributes show whether it has one.
+ * `wait` until the peer's attributes show whether it has one, but at most for a deadtime.
  */
 export function holdAfterBoot(state: NodeState, group: GroupState): 'offer' | 'wait' | undefined {
   if (state.recovery === undefined || group.ranUntilUs !== undefined || !isOwnerOf(state, group)) return undefined;
   if (!canMove(state, group) || isPeerInStandby(state) || dataSideOf(state, group) === 'self') return undefined;
-  if (state.attributes.peer.has(awaitedAttribute)) return 'wait';
+  const untilUs = state.bootUs + state.options.deadtimeMs * usPerMs;
+  if (state.attributes.peer.has(awaitedAttribute) && state.nowUs < untilUs) {
+    // The timer only makes the rules run again.
+    arm(state.timers, `check ${group.key}`, untilUs);
+    return 'wait';
+  }
   const [service, placementOf] = [serviceOf(state, group.key), placementsIn(state)];
   const [here, there] = sides.map((side) => service && placementOf?.(service, side));
   return here?.kind === 'hold' && here.source === 'host' && there === undefined ? 'offer' : undefined;

@@ -2,16 +2,19 @@
 
 import { expect, it } from 'vitest';
 import {
+  awaitedAttribute,
   complaintAttribute,
   fitnessAttribute,
   settingAttribute,
   sicknessAttribute,
 } from '../../../../../src/core/health/report.ts';
+import { holdAfterBoot } from '../../../../../src/core/node/haresources/checks.ts';
 import { managerOf } from '../../../../../src/core/node/managers.ts';
 import { awaitsConfirmation, settleRecovery } from '../../../../../src/core/node/recovery/cases.ts';
 import { complaintsAbout } from '../../../../../src/core/node/recovery/complaint.ts';
 import { countOf, writeEntry } from '../../../../../src/core/node/recovery/ledger.ts';
 import { stopReasonOf } from '../../../../../src/core/node/recovery/placement.ts';
+import { createRecovery } from '../../../../../src/core/node/recovery/recovery-state.ts';
 import { recoveryNotes, recoveryProblems, withWaits } from '../../../../../src/daemon/status/recovery-report.ts';
 import { published } from '../../checks/attributes.ts';
 import { nodeWith } from '../node-changes.ts';
@@ -220,6 +223,20 @@ it('rescues from a sick host whose copy of another group has failed to stop afte
     [sicknessAttribute, sick],
   ]);
   expect([...complaintsAbout(state, 'peer').keys()]).toEqual(['peer host']);
+});
+
+it("waits at most a deadtime after its boot for the peer's holds, whose messages may all be lost", () => {
+  const state = nodeWith({
+    groups: { vip: { atPeer: { ownership: 'stopped' } } },
+    state: { recovery: createRecovery() },
+  });
+  state.attributes.peer = new Map([[awaitedAttribute, '1']]);
+  const holdAt = (ageUs: number) =>
+    holdAfterBoot(Object.assign(state, { bootUs: state.nowUs - ageUs }), state.groups[0]!);
+  const deadtimeUs = state.options.deadtimeMs * 1000;
+  expect(holdAt(deadtimeUs - 1)).toBe('wait');
+  expect([...state.timers.armed.values()]).toContain(state.nowUs + 1);
+  expect(holdAt(deadtimeUs)).toBeUndefined();
 });
 
 it('gives the reason of a stop for each service by itself', () => {
