@@ -1,6 +1,7 @@
 /** Shows that the judge can fail. Each control breaks rules on purpose, behind the back of a working pair. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AnyHost } from '../hosts/any-host.ts';
+import { must } from '../hosts/commands.ts';
 import { serviceAddress } from '../tasks/pair.ts';
 import { pairbeat } from '../units/pair.ts';
 import { type Card, type Command, cards, type Invocation } from './cards.ts';
@@ -34,12 +35,13 @@ export const controls: Readonly<Record<string, Control>> = {
   'lost-commit': { breaks: ['data'], invoke: (host, pair) => pretend('commit', host, pair) },
   'blocked-clients': {
     breaks: ['outage', 'status'],
-    begin: (host) =>
-      host.must([
+    // The rule is at the client, because the pair would find one in the firewall of a host.
+    begin: () =>
+      must([
         'nft',
-        'table ip control { chain input { type filter hook input priority 0; iif != lo tcp dport 80 drop; }; }',
+        `table ip control { chain output { type filter hook output priority 0; ip daddr ${serviceAddress} drop; }; }`,
       ]),
-    repair: (host) => host.must(['nft', 'delete table ip control']),
+    repair: () => must(['nft', 'delete table ip control']),
   },
   'false-protection': {
     breaks: ['status'],
