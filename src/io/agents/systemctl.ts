@@ -8,7 +8,7 @@
  * whether systemd could start it.
  */
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
-import { textAt } from '../health/kernel-files.ts';
+import { readStart } from '../files/file-start.ts';
 import { type ProcessResult, runAgentProcess } from '../process/agent-process.ts';
 import { summarizeOutput } from '../process/output-summary.ts';
 import { definitionProperties, parseUnitDefinition } from './unit-definition.ts';
@@ -102,7 +102,7 @@ function parseUnitState(output: string): UnitState | UnitUnknown {
 function hasSurvivor(values: ReadonlyMap<string, string>): boolean {
   const [group, mode = ''] = [values.get('ControlGroup'), values.get('KillMode')];
   if (!group || !(['control-group', 'mixed'].includes(mode) || values.get('Result') === 'timeout')) return false;
-  return /^populated 1$/m.test(textAt(`/sys/fs/cgroup${group}/cgroup.events`));
+  return /^populated 1$/m.test(readStart(`/sys/fs/cgroup${group}/cgroup.events`, 256));
 }
 
 /**

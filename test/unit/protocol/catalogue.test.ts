@@ -129,7 +129,7 @@ const otherHyphenatedWords = new Set(
     wrong-result
     check-resize fence-peer new-minor new-resource read-dev-uuid resource-and-stonith resource-only split-brain
     replace-disk volume-handler lvm-activate vdo-vol systemd-detect-virt
-    fence-tools pairbeat-placeholder x-pairbeat-peer time-wait
+    fence-tools pairbeat-placeholder x-pairbeat-peer time-wait control-group
     may-help better-host no-better-host cannot-stop stop-overdue moved-too-often pairbeat-holds-follow
   `
     .trim()
