@@ -8,6 +8,7 @@ it.each([
   ['a failback from a sick host', 300_233_139, false],
   ['a failback of a failing primary to a node that has just joined', 300_401_750, true],
   ['a move from a sick host that was ordered during a split brain', 300_402_017, true],
+  ['a move whose stops lost packets have delayed until the verdict had changed', 300_658_727, true],
 ])('counts %s', (_, seed, isCrm) => {
   expect(runComplaints(complaintsPlan(seed, isCrm)).violation).toBeUndefined();
 });

@@ -3,7 +3,7 @@
  * order, which the manager of each mode reads through placement.ts. A sick peer learns of its verdict from an attribute.
  */
 import { arm, disarm } from '../../base/timers.ts';
-import { usPerMs, usPerSecond } from '../../base/types.ts';
+import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { checkListAttribute } from '../../checks/report.ts';
 import { holdMs } from '../../health/course.ts';
 import {
@@ -66,7 +66,10 @@ export function settleRecovery(state: NodeState, manager: Manager): void {
   readLedgers(state, recovery);
   followNewKeys(state, recovery);
   noteSymptoms(state, recovery);
-  for (const one of recovery.cases.values()) countArrivals(state, one);
+  for (const one of recovery.cases.values()) {
+    countArrivals(state, one);
+    if (one.reason === 'better-host') one.movingUs = state.nowUs;
+  }
   const dueUs = [...recovery.ledger.keys()].flatMap((key) => [nextMoveUs(state, key), nextFailbackUs(state, key)]);
   const open = new Set<Case>();
   let relief: Relief | undefined;
@@ -88,7 +91,7 @@ export function settleRecovery(state: NodeState, manager: Manager): void {
     if (!open.has(one)) one.reason = undefined;
     if (!open.has(one) && !isRestarting) one.restartedUs = undefined;
     if (!isOrderKept(state, one, open.has(one))) one.order = undefined;
-    if (one.order !== undefined) dueUs.push(one.order.atUs + stopUs, one.fencingUntilUs ?? 0);
+    if (one.order !== undefined) dueUs.push(lastStopUs(one), one.fencingUntilUs ?? 0);
     else if (!open.has(one) && !isRestarting) recovery.cases.delete(name);
     if (isRestarting) dueUs.push(one.restartedUs! + restartUs);
   }
@@ -227,6 +230,9 @@ function awaitsPeerReport(state: NodeState, { side, order }: Case): boolean {
   return !peer.fresh || [...(order?.pending.keys() ?? [])].some((key) => ownershipOn(state, side, key) === 'unknown');
 }
 
+/** Lost packets can delay the stops of a move, so they may still begin after the verdict has changed. */
+const lastStopUs = ({ order, movingUs = 0 }: Case): Microseconds => Math.max(order!.atUs, movingUs) + stopUs;
+
 /** A complaint may end before the move that it has caused has begun, and that move still counts. */
 function isOrderKept(state: NodeState, one: Case, isOpen: boolean): boolean {
   const { order, source, reason } = one;
@@ -238,7 +244,7 @@ function isOrderKept(state: NodeState, one: Case, isOpen: boolean): boolean {
   // A failed stop that nothing fences would keep the order for ever, and a later complaint would pass the ledger with it.
   const isStuck = (key: string): boolean => ownershipOn(state, one.side, key) === 'stopFailed';
   if (source === 'host' && [...order.pending.values()].every(({ ran }) => ran.some(isStuck))) return false;
-  return reason === 'better-host' || isInTransit(state, one) || state.nowUs < order.atUs + stopUs;
+  return reason === 'better-host' || isInTransit(state, one) || state.nowUs < lastStopUs(one);
 }
 
 /** Both nodes count a move, and whichever does so first gives the other its entry. */

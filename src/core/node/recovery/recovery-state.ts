@@ -42,6 +42,8 @@ export interface Case {
   waitsUntilUs?: Microseconds | undefined;
   sinceUs: Microseconds;
   restartedUs?: Microseconds | undefined;
+  /** When the verdict was last to move. */
+  movingUs?: Microseconds;
   /** Until then, the loss of the host counts as the result of a verdict to fence it. */
   fencingUntilUs?: Microseconds;
   /** The check has failed on both nodes at once, so it may have one cause, which ends sooner on one node. */
