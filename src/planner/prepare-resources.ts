@@ -13,7 +13,8 @@ import { writesSharedData } from '../core/agent-kit/traits.ts';
 import { compareText } from '../core/base/types.ts';
 import { isForScheduler } from '../core/cib/limits/expanded-size.ts';
 import type { Clone, Constraint, Group, NvSet, Primitive } from '../core/cib/model.ts';
-import { infinity, parseDurationMs } from '../core/cib/values.ts';
+import { isPreference } from '../core/cib/preferences.ts';
+import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmResource } from '../core/config/crm-configuration.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import type { ClusterState, Environment } from '../core/scheduler/model.ts';
@@ -206,18 +207,12 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   });
 }
 
-/**
- * Leaves out what can appear without an administrator: a ban, which DRBD's fence handler writes and no wait delays, and
- * the score of a rule, which follows the date or an agent's attribute. The rule of a move only ends it.
- */
 function preferencesIn({ locations }: ClusterState, constraints: readonly Constraint[]): Context['preferences'] {
-  const isFixed = (one: Constraint): boolean =>
-    one.kind === 'location' && (one.id.startsWith('cli-prefer-') || (one.rules.length === 0 && !one.lifetime));
-  const fixed = new Set(constraints.filter(isFixed).map(({ id }) => id));
+  const fixed = new Set(constraints.filter(isPreference).map(({ id }) => id));
   const found = new Map<string, string[]>();
   for (const { id, resource, scores } of locations)
     for (const [node, score] of scores)
-      if (fixed.has(id) && score !== 0 && score !== -infinity)
+      if (fixed.has(id) && score !== 0)
         found.set(resource.id, [...(found.get(resource.id) ?? []), `${id} ${node.name} ${score}`]);
   return found;
 }

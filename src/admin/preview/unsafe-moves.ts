@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Problem, Result } from '../../core/base/result.ts';
 import type { Cib } from '../../core/cib/model.ts';
+import { isPreference } from '../../core/cib/preferences.ts';
 import type { ClusterResource } from '../../protocol/cluster-model.ts';
 import { unsafeMoves } from '../replication.ts';
 import { actionsCausedBy, type Preview, previewCluster, previewMove } from './preview.ts';
@@ -11,7 +12,7 @@ export function unsafeMovesBy(
   resources: readonly ClusterResource[],
   before: Cib,
   after: Cib,
-  endsHolds: boolean = addsLocation(before, after),
+  endsHolds: boolean = addsPreference(before, after),
 ): Problem[] {
   if (unsafeMoves(resources).length === 0) return [];
   const [now, free] = [previewCluster(before), previewMove(after)];
@@ -21,9 +22,9 @@ export function unsafeMovesBy(
   return unsafeMoves(resources.filter((resource) => tests.some((isMoved) => isMoved(resource))));
 }
 
-const addsLocation = ({ configuration: { constraints } }: Cib, after: Cib): boolean =>
+const addsPreference = ({ configuration: { constraints } }: Cib, after: Cib): boolean =>
   after.configuration.constraints.some(
-    (one) => one.kind === 'location' && !constraints.some((former) => isDeepStrictEqual(former, one)),
+    (one) => isPreference(one) && !constraints.some((former) => isDeepStrictEqual(former, one)),
   );
 
 const partedIn = ({ simulation }: Preview): string[] =>

@@ -311,6 +311,13 @@ describe('a promotable clone', { timeout }, () => {
       await site.settle();
       expect(site.nodesRunning('web')).toEqual(['node1']);
       expect(harmless).toMatchObject({ code: 0, error: '' });
+      const rule = '<rule id="r" score="1"><expression id="e" attribute="a" operation="defined"/></rule>';
+      const byRule = `<rsc_location id="by-rule" rsc="service">${rule}</rsc_location>`;
+      expect(await pacemakerCommand(site.pair, 'node1', 'cibadmin', '--create', '-X', byRule)).toMatchObject({
+        code: 0,
+      });
+      await site.settle();
+      expect(site.nodesRunning('web')).toEqual(['node1']);
       const location = '<rsc_location id="new" rsc="service" node="node2" score="1"/>';
       await expectOnlyForcedMove(site, ['cibadmin', '--create', '-X', location]);
     }));
