@@ -58,6 +58,7 @@ class Service {
   possibly: Count = none;
   /** When an administrator last ended a pause. */
   releasedUs: number = never;
+  cleanedUs: number = never;
   /** The daemons that must know the count. */
   knownTo: readonly (Daemon | undefined)[] = [];
   /** The last times with and without a complaint. */
@@ -113,6 +114,7 @@ export class Moves implements Checker {
       service.movedTo[machine.index] = movedTo;
       if (isMoved) this.#orderedUs = world.nowUs;
       else if (command?.verb !== 'cleanup' || !isNamed(keys, command.group)) continue;
+      else service.cleanedUs = world.nowUs;
       forget(service);
       if (service.departure !== undefined) service.departure.isForced = true;
       if (world.nowUs <= this.apartUs + lagUs) continue;
@@ -169,7 +171,7 @@ export class Moves implements Checker {
       );
     }
     // A cleanup ends the hold, so the failback that follows at once is the administrator's.
-    const isByCleanup = !departure.isRecovery && sinceUs < this.#cleanedUs + usPerSecond;
+    const isByCleanup = !departure.isRecovery && sinceUs < service.cleanedUs + usPerSecond;
     if (!departure.isForOther && !isByCleanup) countInFirstHour(world, service, serviceOf(world, group), what);
     if (!departure.isRecovery) return hasFled ? world.count('failback after a recovery move') : undefined;
     if (isSick(world, holder)) service.rescuedUs[holder] = nowUs;
