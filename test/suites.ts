@@ -204,7 +204,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'every-feature',
     purpose: 'One pair keeps every feature through power cuts, a patch and a replaced host, until its removal',
-    tier: 'ci',
+    tier: 'gate',
     program: program('system/every-feature/main.ts'),
     needs: ['hosts'],
     aliases: ['power-cut'],
