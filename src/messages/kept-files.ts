@@ -8,7 +8,7 @@ const doubts = {
   restored: 'it has changes with old times or was refilled, as after a restore from a backup',
   truncated: 'a file is empty or cut off, as after a full disk or a power cut',
   full: 'it was changed while a disk was full or nearly full, so a write may have failed',
-  sick: 'it was changed while the host was sick, so a write may have failed',
+  sick: 'it was changed while the host was sick or just afterwards, so a write may have failed',
   unrecorded: 'the record of the last copy is missing, as after a reinstallation',
   outdated: 'it was changed although that host had missed a copy, as after a restore from a snapshot',
   patched: 'it was changed during a "pairbeat patch" that has not completed',
