@@ -10,6 +10,8 @@ import { peerOf, type RandomPair } from './pair.ts';
 
 export type Control = Card & { readonly breaks: readonly Rule[]; readonly hasTrial?: true };
 
+const node: string = '/usr/lib/pairbeat/runtime/libexec/node';
+
 /** Exits with 0 in place of a command, and keeps the checks of its card. */
 async function pretend(card: string, host: AnyHost, pair: RandomPair): Promise<Invocation> {
   return { ...(await (cards[card] as Command).invoke(host, pair, 0)), argv: ['true'] };
@@ -60,11 +62,20 @@ export const controls: Readonly<Record<string, Control>> = {
     breaks: ['crash'],
     async begin(host) {
       await host.write('/usr/lib/pairbeat/control.js', "throw new Error('on purpose');\n");
-      await host.must(['systemd-run', '/usr/lib/pairbeat/runtime/libexec/node', '/usr/lib/pairbeat/control.js']);
+      await host.must(['systemd-run', node, '/usr/lib/pairbeat/control.js']);
     },
   },
   'forgotten-preference': {
     breaks: ['leftover'],
     invoke: (host) => ({ argv: ['crm', 'configure', 'location', 'forgotten', 'service', '1:', host.name] }),
+  },
+  // It is last, because the lock stays.
+  'kept-lock': {
+    breaks: ['leftover'],
+    async begin(host) {
+      const lock = '/run/heartbeat/postgresql-setup.lock';
+      const holder = `fs.rmSync('${lock}', { force: true }); net.createServer((one) => one.destroy()).listen('${lock}')`;
+      await host.must(['systemd-run', node, '--eval', holder]);
+    },
   },
 };

@@ -19,6 +19,7 @@ import { startSink } from '../tasks/mail-sink.ts';
 import { addStrip, initPair, serviceAddress } from '../tasks/pair.ts';
 import { resetHosts, shopUrl, task } from '../tasks/services/shop.ts';
 import { untilHealthy } from '../tasks/web-pair.ts';
+import { until } from '../units/pair.ts';
 import type { PairPlan, RandomPair, Service } from './pair.ts';
 
 interface FeatureCard extends Pick<Feature, 'add'>, Partial<Pick<Feature, 'works'>> {
@@ -52,6 +53,15 @@ const answers = (url: string): Promise<boolean> =>
 const runs = (host: Host, unit: string, program: string): string | false =>
   host.processesOf(`${unit}.service`).some(({ command }) => command.startsWith(program)) && unit;
 
+/** A path is held if it is edited just after its host was sick or full (docs/reference/files.md). */
+const untilEditsCount = (host: Host): Promise<unknown> =>
+  until(`${host.name} has recovered`, async () => {
+    if (host.read(`/run/heartbeat/known/reboot/${host.name}/#host-sickness`) !== '') return false;
+    if (['sick', 'full'].every((mark) => host.read(`/var/lib/heartbeat/files/was-${mark}`) === '')) return true;
+    await host.run(['pairbeat', 'readiness', '--no-rehearsal']);
+    return false;
+  });
+
 const inCrmMode: FeatureCard['fits'] = ({ mode }) => mode === 'crm';
 
 const page: Service<Host> = {
@@ -60,7 +70,11 @@ const page: Service<Host> = {
 };
 
 export const featureCards: Readonly<Record<string, FeatureCard>> = {
-  files: { ...features.files, fits: inCrmMode },
+  files: {
+    ...features.files,
+    fits: inCrmMode,
+    works: (pair) => pair.site.both(untilEditsCount).then(() => features.files.works(pair)),
+  },
   shop: {
     ...features.service,
     fits: inCrmMode,

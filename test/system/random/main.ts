@@ -102,7 +102,8 @@ async function reportRound(pair: RandomPair, round: Round): Promise<boolean> {
   report({ name: nameOf(round), outcome: isRight ? 'passed' : 'failed', detail, ms });
   if (!isRight) await explain(pair, round, played, Math.ceil(ms / 1000));
   else if (values.verbose) console.log(notes.join('\n'));
-  return hasRecovered;
+  // The checks of later rounds would only fail on the same loss.
+  return hasRecovered && (isRight || !broken.includes('data'));
 }
 
 async function play(site: AnySite, makePair: () => Promise<RandomPair>): Promise<number> {
