@@ -32,7 +32,7 @@ const freeMoves: number = 2;
 
 /** The commands of docs/operate/recovery.md, and those that end an alarm or an interrupted procedure. */
 const remedies: RegExp =
-  /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split)|crm resource (?:cleanup|clear))((?: [\w.:-]+)*)"/g;
+  /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split)|crm resource (?:cleanup|clear))((?: [\w.:/-]+)*)"/g;
 
 const lockSocket: RegExp = /\/run\/heartbeat\/\S*\.lock$/m;
 /** A line of a stack trace. The log shows its line breaks as they are, or escaped. */
