@@ -92,8 +92,8 @@ async function explain({ site }: RandomPair, { number }: Round, { notes }: Playe
 /** Returns whether another round can follow. */
 async function reportRound(pair: RandomPair, round: Round): Promise<boolean> {
   const beganMs = performance.now();
-  const played = await playRound(pair, round, { ...cards, ...controls });
-  const { violations, notes, longestOutageMs, hasRecovered } = played;
+  const played = await playRound(pair, round, { ...cards, ...controls }, values.verbose);
+  const { violations, longestOutageMs, hasRecovered } = played;
   const broken = [...new Set(violations.map(({ rule }) => rule))].sort().join();
   const isRight = broken === (controls[round.actions[0]!.card]?.breaks.join() ?? '');
   const texts = violations.map(({ rule, text }) => `${rule}: ${text}`);
@@ -101,7 +101,6 @@ async function reportRound(pair: RandomPair, round: Round): Promise<boolean> {
   const ms = performance.now() - beganMs;
   report({ name: nameOf(round), outcome: isRight ? 'passed' : 'failed', detail, ms });
   if (!isRight) await explain(pair, round, played, Math.ceil(ms / 1000));
-  else if (values.verbose) console.log(notes.join('\n'));
   // The checks of later rounds would only fail on the same loss.
   return hasRecovered && (isRight || !broken.includes('data'));
 }

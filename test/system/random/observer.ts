@@ -28,12 +28,14 @@ export class Observer {
   readonly claims = new Map<AnyHost, Claim>();
   readonly beganMs: number = performance.now();
   readonly #pair: RandomPair;
+  readonly #isVerbose: boolean;
   readonly #ended = new AbortController();
   readonly #holders = new Map<string, AnyHost>();
   readonly #healthySinceMs = new Map<AnyHost, number>();
 
-  constructor(pair: RandomPair) {
+  constructor(pair: RandomPair, isVerbose: boolean) {
     this.#pair = pair;
+    this.#isVerbose = isVerbose;
     for (const [name, service] of pair.services) {
       void this.#repeat(everyMs, () => this.#findParts(service));
       void this.#repeat(everyMs, () => this.#request(name, service));
@@ -48,6 +50,7 @@ export class Observer {
 
   note(text: string): void {
     this.notes.push(`${((performance.now() - this.beganMs) / 1000).toFixed(1).padStart(6)} s  ${text}`);
+    if (this.#isVerbose) console.log(this.notes.at(-1));
   }
 
   end(): void {

@@ -22,13 +22,14 @@ export async function playRound(
   pair: RandomPair,
   { number, actions: drawn, hasTrial }: Round,
   table: Readonly<Record<string, Card>>,
+  isVerbose: boolean,
 ): Promise<Played> {
   const active = await activeHost(pair);
   const hosts = { active, passive: peerOf(pair, active) };
   // An empty ledger makes the round independent of the earlier ones.
   await active.must(['pairbeat', 'cleanup']);
   const constraints = await constraintsOf(pair);
-  const observer = new Observer(pair);
+  const observer = new Observer(pair, isVerbose);
   const actions = new Actions(pair, observer, number);
   const judge = new Judge(pair, observer, actions);
   async function play(): Promise<boolean> {
