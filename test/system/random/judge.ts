@@ -34,6 +34,16 @@ const freeMoves: number = 2;
 const remedies: RegExp =
   /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split)|crm resource (?:cleanup|clear))((?: [\w.:/-]+)*)"/g;
 
+/** An edit is held if its service fails soon after the copy, or its host was sick. The edits of a round are right. */
+const heldEdit: RegExp =
+  /If they are right, "pairbeat files keep (\w+)|because on (\w+) it was changed while (?:the host was sick|a disk was full)/;
+
+function commandsIn(status: string): string[] {
+  const [, ...editors] = heldEdit.exec(status) ?? [];
+  const kept = editors.filter(Boolean).map((node) => `pairbeat files keep ${node} /etc/nginx`);
+  return [...[...status.matchAll(remedies)].map(([, command, words]) => `${command}${words}`), ...kept];
+}
+
 const lockSocket: RegExp = /\/run\/heartbeat\/\S*\.lock$/m;
 /** A line of a stack trace. The log shows its line breaks as they are, or escaped. */
 const ownStack: RegExp = /\s at [^\n]*\/pairbeat\/[^\n]*:\d+:\d+/;
@@ -196,8 +206,8 @@ export class Judge {
 
   /** An administrator clears failures and ends what he or she has begun. A standby of a procedure must end by itself. */
   #isRoutine(command: string): boolean {
-    const isOwn = this.#actions.cards.some((card) => !isFault(card) && card.endsWith === command);
-    return isOwn || /cleanup|resume/.test(command);
+    const ends = this.#actions.cards.flatMap((card) => (isFault(card) ? [] : (card.endsWith ?? [])));
+    return ends.some((end) => command.startsWith(end)) || /cleanup|resume|files keep/.test(command);
   }
 
   /** Runs the first permitted command that the status of each working host names. */
@@ -209,9 +219,9 @@ export class Judge {
       const status = (
         await host.run(['pairbeat', 'status'], { timeoutMs: 20_000 * this.#pair.slowness })
       ).stdout.replace(/\s+/g, ' ');
-      const named = [...status.matchAll(remedies)].find(([, command]) => isPermitted(command!));
+      const named = commandsIn(status).find(isPermitted);
       if (named === undefined) continue;
-      const argv = `${named[1]}${named[2]}`.split(' ');
+      const argv = named.split(' ');
       if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peerOf(this.#pair, host));
       const needsConsent = ['confirm-off', 'resume'].includes(argv[1]!) && !argv.includes('--yes');
       const { code, stderr } = await host.run(needsConsent ? [...argv, '--yes'] : argv, { timeoutMs: this.#boundMs });
