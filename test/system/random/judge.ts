@@ -223,7 +223,7 @@ export class Judge {
       if (named === undefined) continue;
       const argv = named.split(' ');
       if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peerOf(this.#pair, host));
-      const needsConsent = ['confirm-off', 'resume'].includes(argv[1]!) && !argv.includes('--yes');
+      const needsConsent = ['confirm-off', 'resume', 'files'].includes(argv[1]!) && !argv.includes('--yes');
       const { code, stderr } = await host.run(needsConsent ? [...argv, '--yes'] : argv, { timeoutMs: this.#boundMs });
       const said = stderr.replace(/\s+/g, ' ').slice(0, 300);
       this.#observer.note(`as the status says: ${host.name}# ${argv.join(' ')} exits with ${code} ${said}`);
