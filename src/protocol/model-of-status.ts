@@ -11,6 +11,12 @@ export function modelOf(status: StatusReport): ClusterModel {
   return status.cluster ?? modelOfEarlierRelease(status);
 }
 
+export function servingNodesOf({ resources }: ClusterModel): string[] {
+  // A plain clone runs on both nodes, so it counts only where there is nothing else to go by.
+  const exclusive = resources.filter(({ clone, promotable }) => clone === undefined || promotable);
+  return [...new Set((exclusive.length > 0 ? exclusive : resources).flatMap(({ servingOn }) => servingOn))].sort();
+}
+
 function modelOfEarlierRelease(status: StatusReport): ClusterModel {
   const nodes = status.nodes.map(({ name, status: membership }) => ({
     name,

@@ -4,7 +4,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import { failure } from '../../core/base/result.ts';
-import { modelOf } from '../../protocol/model-of-status.ts';
+import { modelOf, servingNodesOf } from '../../protocol/model-of-status.ts';
 import { statusFor } from '../../protocol/public-view.ts';
 import type { NodeView, PageView } from '../../protocol/web-api.ts';
 import type { Extent } from './access.ts';
@@ -99,11 +99,9 @@ const pageViews: Readonly<Record<Extent, (view: PageView) => PageView>> = {
 /** The problem is always the same, because the real one may name a path. */
 export function nodeSummary({ status, ageMs, problem }: NodeView): NodeView {
   if (status === undefined || problem) return { ageMs, problem: refusalOf({ code: 'web-state-unknown', fields: {} }) };
-  const { verdict, resources } = modelOf(status);
-  // A plain clone runs on both nodes, so it counts only where there is nothing else to go by.
-  const exclusive = resources.filter(({ clone, promotable }) => clone === undefined || promotable);
-  const serving = new Set((exclusive.length > 0 ? exclusive : resources).flatMap(({ servingOn }) => servingOn));
-  return { ageMs, summary: { state: verdict.state, canFailOver: verdict.canFailOver, serving: [...serving].sort() } };
+  const model = modelOf(status);
+  const { state, canFailOver } = model.verdict;
+  return { ageMs, summary: { state, canFailOver, serving: servingNodesOf(model) } };
 }
 
 /** A server with the rights of `haclient` gets details from the daemon, which it must not pass to everybody. */

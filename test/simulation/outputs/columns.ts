@@ -51,6 +51,22 @@ export const columns: Readonly<Record<string, Column>> = {
       })[state],
     withoutDaemon: { code: 102, begins: '' },
   },
+  'the first two lines of pairbeat status': {
+    async read({ pair }, node) {
+      const lines = (await pairbeat(pair, node, 'status')).out.split('\n', 2).join('\n');
+      return { service: / Service: +(.*)/.exec(lines)?.[1], failover: / Failover: (.*)/.exec(lines)?.[1] };
+    },
+    expected({ state, canFailOver, primary, service, hasFencing = true, isProtected = hasFencing }) {
+      const running = service ?? `running on ${primary}`;
+      const possible = isProtected ? 'possible, and safe from a split brain' : 'possible, but risks a split brain';
+      return {
+        service: { ok: running, degraded: `${running}; the pair needs attention`, down: 'a resource is not serving' }[
+          state
+        ],
+        failover: canFailOver ? possible : 'the loss of a node might not be survived',
+      };
+    },
+  },
   'pairbeat status --json': {
     async read({ pair }, node) {
       const { cluster, condition, protection } = JSON.parse((await pairbeat(pair, node, 'status', '--json')).out);

@@ -59,7 +59,9 @@ describe.each(modes)('readiness findings in %s mode', { timeout: 120_000 }, (mod
         }
       const { out } = await pairbeat(site.pair, 'node1', 'status');
       expect(out).toMatch(/Checked on node1 and node2\n.*web: the unit/);
-      expect(out).toMatch(/^DOWN: .*^Failover: PROTECTED$/ms);
+      expect(out).toMatch(
+        /^DOWN: +Service: +a resource is not serving\nPROTECTED +Failover: possible, .*\n\n- .*No answer/,
+      );
     }));
 
   it('show a unit that has not answered yet as starting, on both nodes', () =>
@@ -69,8 +71,8 @@ describe.each(modes)('readiness findings in %s mode', { timeout: 120_000 }, (mod
       await pair.pass(3000);
       for (const node of nodeNames) {
         const { out } = await pairbeat(pair, node, 'status');
-        expect(out).toMatch(/^DEGRADED: \S*web is starting on node1/);
-        expect(out.match(/DEGRADED|DOWN/g)).toHaveLength(1);
+        expect(out).toMatch(/^DEGRADED: .*^- \S*web is starting on node1/ms);
+        expect(out.match(/^- (?!Each node fences)|DOWN/gm)).toHaveLength(1);
       }
     }));
 

@@ -223,13 +223,13 @@ describe('a promotable clone', { timeout }, () => {
     withDatabase(async (site) => {
       await site.crm('node status-attr node2 set master-db -INFINITY');
       await report(site, 'node2', 'state=waiting detail=This copy waits for node1.');
-      expect(await output(site, 'pairbeat status')).toMatch(/CANNOT FAIL OVER\n.*This copy waits/);
+      expect(await output(site, 'pairbeat status')).toMatch(/^CANNOT FAIL OVER .*\n\n- .*This copy waits/m);
       expect(await output(site, 'pairbeat move web')).toMatch(/^failed.*This copy waits/s);
       site.pair.cutPower('node1');
       await site.settle();
       const status = await output(site, 'pairbeat status', 'node2');
-      expect(status).toMatch(/^failed: DOWN: db is promoted on no node.*waits for/);
-      expect(status.match(/DOWN:/g), status).toHaveLength(1);
+      expect(status).toMatch(/^failed: DOWN: .*\n.*\n\n- db is promoted on no node.*waits for/);
+      expect(status).not.toMatch(/^- .*is not running on any node/m);
       expect(await output(site, 'pairbeat status --json', 'node2')).toMatch(/"followsFrom": ?"db"/);
       for (const name of ['db', 'dbs', 'web'])
         expect(await output(site, `crm explain ${name}`, 'node2')).toContain('This copy waits for node1.');

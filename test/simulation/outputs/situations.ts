@@ -13,6 +13,8 @@ export interface Situation extends SiteOptions {
   readonly primary: NodeName | 'neither';
   /** Whether a healthy pair is PROTECTED. By default it is if it has fence devices. */
   readonly isProtected?: boolean;
+  /** The answer in the line `Service` of the status, unless it is that everything runs on the primary. */
+  readonly service?: string;
   /** The resource that the reasons must name, in crm mode. */
   readonly names?: string;
 }
@@ -193,8 +195,14 @@ export const situations: readonly Situation[] = [
   { name: 'a node is in standby', ...crm('node standby node1'), ...noFailover, ...onNode2 },
   { name: 'the cluster is in maintenance', ...crm('configure property maintenance-mode=true'), ...noFailover },
   { name: 'the standby is in maintenance', ...crm('node maintenance node2'), ...noFailover },
-  { name: 'a resource is stopped on purpose', ...crm('resource stop web'), ...ok },
-  { name: 'a group is stopped on purpose', ...crm('resource stop service'), ...ok, primary: 'neither' },
+  { name: 'a resource is stopped on purpose', ...crm('resource stop web'), ...ok, service: 'partly running on node1' },
+  {
+    name: 'a group is stopped on purpose',
+    ...crm('resource stop service'),
+    ...ok,
+    primary: 'neither',
+    service: 'stopped',
+  },
   { name: 'a resource is banned from the standby', ...crm('resource ban web node2'), ...noFailover, names: 'web' },
   {
     name: 'the health of the standby is red',
@@ -223,6 +231,7 @@ export const situations: readonly Situation[] = [
   },
   {
     name: 'a promotable clone is demoted on purpose',
+    service: 'running on node1 and node2',
     more: promotable,
     ...crm('resource meta dbs set target-role Unpromoted'),
     ...ok,

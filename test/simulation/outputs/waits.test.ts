@@ -118,14 +118,14 @@ it('advises the end of maintenance if the active node is lost during it', { time
 );
 
 it.each([
-  ['DOWN', 'has lost its power', (pair: VirtualPair) => pair.cutPower('node1')],
-  ['DEGRADED', 'has stopped only its daemon', (pair: VirtualPair) => pair.stop('node1')],
-])('reports an unmanaged resource as %s if its node %s', { timeout: 120_000 }, (severity, _, leave) =>
+  ['DOWN', 'has lost its power', (pair: VirtualPair) => pair.cutPower('node1'), 'a resource is not serving'],
+  ['DEGRADED', 'has stopped only its daemon', (pair: VirtualPair) => pair.stop('node1'), 'not known to be running'],
+])('reports an unmanaged resource as %s if its node %s', { timeout: 120_000 }, (severity, _, leave, answer) =>
   withSite(async (pair) => {
     await shell(pair, 'maintenance on');
     await leave(pair);
     await pair.pass(32_000);
     const text = (await pairbeat(pair, 'node2', 'status')).out.replace(/\s+/g, ' ');
-    expect(/([A-Z]+): [^:]*was unmanaged when node1 went away/.exec(text)?.[1], text).toBe(severity);
+    expect(text).toMatch(new RegExp(`^${severity}: Service: ${answer}.* - [^:]*was unmanaged when node1 went away`));
   }),
 );

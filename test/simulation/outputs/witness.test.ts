@@ -146,7 +146,7 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
     for (const [options, why] of cases)
       await withSite(mode, { ...etcd, ...options }, async (site) => {
         const status = await output(site, 'node1', 'status');
-        expect(status).toMatch(/^UNPROTECTED$/m);
+        expect(status).toMatch(/^UNPROTECTED /m);
         expect(status).toContain(`Nothing enforces the lease of node1. ${why}`);
       });
   });

@@ -46,7 +46,7 @@ it.each([
   const { code, output } = await installation.play(patientTimers, environment);
   const steps = [
     'The keepalive is 500 ms and the deadtime 8000 ms, but "pairbeat init" sets 500 ms and 2000 ms',
-    'node1# pairbeat status .*CANNOT FAIL OVER If node1 fails, node2 cannot serve website: .*unknown directive "lisen"',
+    'node1# pairbeat status .*CANNOT FAIL OVER Failover: .* - If node1 fails, node2 cannot serve website: .*unknown directive "lisen"',
     'node1# pairbeat move node2 pairbeat move: service cannot move to node2',
     'node1# pairbeat readiness',
     'node1 loses its power',

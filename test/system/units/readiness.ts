@@ -22,7 +22,7 @@ export function readinessStory(site: Site): Story {
     async 'an edit on both hosts is a finding until a reload, with or without systemd'() {
       for (const [at, reload] of ['systemctl reload nginx', 'nginx -s reload'].entries()) {
         await site.both((host) => host.write(file, `client_max_body_size ${at + 2}m;\n`));
-        assert.match(await checked(), /DEGRADED: \S+ on node1: .* not been reloaded .*size\.conf/);
+        assert.match(await checked(), /DEGRADED: .* - \S+ on node1: .* not been reloaded .*size\.conf/);
         await node1.must(reload.split(' '));
         await until('the finding has ended', async () => /^(?!.*DEGRADED).*PROTECTED/.test(await checked()));
       }

@@ -1,5 +1,5 @@
 /**
- * Formats the text of `pairbeat status`. Failures and whether the pair could fail over come first, then alarms, nodes,
+ * Formats the text of `pairbeat status`. The lines `Service` and `Failover` and their reasons come first, then alarms, nodes,
  * links, resources, the witness and fencing. The text fits 80 columns, and an outdated report from the peer is shown with its age.
  *
  * `wrap(text, columns, indent, firstIndent)` breaks a paragraph into lines, and returns '' for an empty text. `paint`
@@ -8,8 +8,9 @@
 
 import { durationText } from '../../../core/base/duration-text.ts';
 import { groupsText } from '../../../core/config/crm-configuration.ts';
-import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
+import type { ClusterModel, ClusterNode, Verdict, VerdictReason } from '../../../protocol/cluster-model.ts';
 import { repeatsAbsence, shownAndHidden } from '../../../protocol/contact.ts';
+import { modelOf, servingNodesOf } from '../../../protocol/model-of-status.ts';
 import { rehearsalViewOf } from '../../../protocol/rehearsal-view.ts';
 import type { NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -42,13 +43,63 @@ export function statusText(terminal: Terminal, status: StatusReport): string {
 }
 
 export const verdictText = (terminal: Terminal, status: StatusReport): string =>
-  [conditionText(terminal, status) + protectionText(terminal, status), troubleText(terminal, status)]
+  [
+    answersText(terminal, status),
+    conditionText(terminal, status) + protectionText(terminal, status),
+    troubleText(terminal, status),
+  ]
     .filter((part) => part !== '')
     .join('\n');
 
+type Condition = NonNullable<StatusReport['condition']>['state'];
+
+const conditionWords: Readonly<Record<Condition, Cell>> = {
+  healthy: { text: '' },
+  degraded: { text: 'DEGRADED:', tone: 'doubtful' },
+  down: { text: 'DOWN:', tone: 'bad' },
+};
+
+const protectionTone: Readonly<Record<Protection, Tone>> = {
+  PROTECTED: 'good',
+  UNPROTECTED: 'doubtful',
+  'CANNOT FAIL OVER': 'bad',
+};
+
+/** Formats the two lines that answer whether the service runs, and whether it would survive the loss of a node. */
+function answersText(terminal: Terminal, status: StatusReport): string {
+  const model = modelOf(status);
+  const condition = status.condition?.state ?? 'healthy';
+  const { state } = status.protection;
+  const service = [conditionWords[condition], { text: `Service:  ${serviceAnswer(model, condition)}` }];
+  const failover = [
+    { text: state, tone: protectionTone[state] ?? 'bad' },
+    { text: `Failover: ${failoverAnswer(model.verdict, state)}` },
+  ];
+  // Scripts read the first word of the output, which is the protection state only if nothing is wrong.
+  return table(terminal, condition === 'healthy' ? [failover, service] : [service, failover]);
+}
+
+function serviceAnswer(model: ClusterModel, condition: Condition): string {
+  if (condition === 'down') return 'a resource is not serving';
+  const nodes = servingNodesOf(model).join(' and ');
+  const isPartly = model.resources.some(({ servingOn }) => servingOn.length === 0);
+  const running = nodes && `${isPartly ? 'partly ' : ''}running on ${nodes}`;
+  if (condition === 'healthy') return running || 'stopped';
+  // An unmanaged resource may still run on a peer whose daemon has stopped.
+  return `${running || 'not known to be running'}; the pair needs attention`;
+}
+
+function failoverAnswer({ canFailOver }: Verdict, state: Protection): string {
+  if (!canFailOver) return 'the loss of a node might not be survived';
+  return state === 'PROTECTED' ? 'possible, and safe from a split brain' : 'possible, but risks a split brain';
+}
+
 const conditionsShown = 4;
 
-/** Formats the current failures. They come first, so the first line changes as soon as anything fails. */
+const reasonText = ({ columns }: Terminal, { text, advice }: Pick<VerdictReason, 'text' | 'advice'>): string =>
+  wrap(text, columns, '  ', '- ') + wrap(advice, columns, '     ', '  -> ');
+
+/** Formats the current failures, worst first. */
 function conditionText(terminal: Terminal, status: StatusReport): string {
   // The other reasons of the verdict have sections of their own below.
   const elsewhere = new Set(['split-record', ...status.alarms.map(({ code }) => code)]);
@@ -59,44 +110,20 @@ function conditionText(terminal: Terminal, status: StatusReport): string {
     ) ??
     status.condition?.troubles ??
     [];
-  // The first line must give the state of the pair, even if its only reason is shown further down.
-  if (troubles.length === 0 && status.cluster?.verdict.state === 'degraded')
-    return `${paint(terminal, 'doubtful', `DEGRADED: ${degradedSummary(status.cluster.verdict)}`)}\n`;
   const [shown, { length: more }] = shownAndHidden(troubles, conditionsShown);
-  return [
-    ...shown.map(({ state, text, advice }) => {
-      const [label, tone] = state === 'down' ? (['DOWN', 'bad'] as const) : (['DEGRADED', 'doubtful'] as const);
-      const head = paint(terminal, tone, wrap(`${label}: ${text}`, terminal.columns, '  ', ''));
-      return head + (advice === '' ? '' : wrap(advice, terminal.columns, '     ', '  -> '));
-    }),
-    ...(more > 0 ? [`  and ${more} more\n`] : []),
-  ].join('');
+  return shown.map((trouble) => reasonText(terminal, trouble)).join('') + (more > 0 ? `  and ${more} more\n` : '');
 }
 
-const degradedSummary = ({ canFailOver }: Verdict): string =>
-  canFailOver ? 'All resources serve, but see below.' : 'The loss of a node might not be survived.';
-
-const protectionTone: Readonly<Record<Protection, Tone>> = {
-  PROTECTED: 'good',
-  UNPROTECTED: 'doubtful',
-  'CANNOT FAIL OVER': 'bad',
-};
-
-/** Formats whether the pair could fail over now, and whether that would be safe from running a resource twice. */
+/** Formats the reasons for the protection state. */
 function protectionText(terminal: Terminal, { protection, cluster, fencingGaps }: StatusReport): string {
-  // Below DOWN, the bare word would read as a second verdict on the service.
-  const label = cluster?.verdict.state === 'down' && protection.state === 'PROTECTED' ? 'Failover: ' : '';
-  const head = `${label}${paint(terminal, protectionTone[protection.state] ?? 'bad', protection.state)}\n`;
   const blockers = cluster?.verdict.reasons.filter(({ blocksFailover }) => blocksFailover) ?? [];
   const reasons = blockers.length > 0 ? blockers : [{ text: protection.reason, advice: protection.advice }];
   // A line above has reported the absent peer, unless other failures have taken its place.
   const isRepeated = blockers[0] && repeatsAbsence(blockers[0], cluster!.verdict.reasons.slice(0, conditionsShown));
-  const lines = reasons
-    .slice(isRepeated ? 1 : 0, conditionsShown)
-    .map(({ text, advice }) => wrap(text, terminal.columns, '  ') + wrap(advice, terminal.columns, '     ', '  -> '));
+  const lines = reasons.slice(isRepeated ? 1 : 0, conditionsShown).map((reason) => reasonText(terminal, reason));
   const more = reasons.length - conditionsShown;
   const gap = wrap(fencingGaps?.warning ?? '', terminal.columns, '  ');
-  return head + lines.join('') + (more > 0 ? `  and ${more} more\n` : '') + gap;
+  return lines.join('') + (more > 0 ? `  and ${more} more\n` : '') + gap;
 }
 
 /** This alarm is omitted, because the first lines already report it. */

@@ -224,8 +224,9 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       await pair.pass(40_000);
       for (const node of nodeNames) {
         const text = await textOn(pair, node);
-        expect(text).toContain(`DOWN: On node1, it has hungDisk. That affects ${group}.`);
-        expect(text).toContain(`CANNOT FAIL OVER If node2 fails, only the sick host node1 is left for ${group}.`);
+        expect(text).toMatch(/^DOWN: Service: a resource is not serving CANNOT FAIL OVER /);
+        expect(text).toContain(`- On node1, it has hungDisk. That affects ${group}.`);
+        expect(text).toContain(`- If node2 fails, only the sick host node1 is left for ${group}.`);
         expect(text).toContain('replication is synchronous. Writes may fail or hang, because node1 is sick.');
         expect(text).not.toContain('without a cleanup');
       }
