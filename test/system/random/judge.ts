@@ -5,7 +5,7 @@ import { within } from '../hosts/commands.ts';
 import { pullCord } from '../hosts/cord.ts';
 import { recordPath } from '../tasks/interrupt.ts';
 import type { Actions } from './actions.ts';
-import { isFault } from './cards.ts';
+import { cards, isFault } from './cards.ts';
 import type { Observer } from './observer.ts';
 import { activeHost, peerOf, type RandomPair } from './pair.ts';
 
@@ -242,6 +242,8 @@ export class Judge {
     const timer = setInterval(() => this.#switchOn(), 1000);
     for (const { invocation, outcome, hadEffect, wasAlone } of await Promise.all(this.#actions.commands)) {
       const [line, { code, stdout, stderr }] = [invocation.argv.join(' '), outcome];
+      // A program cannot load the rest of itself from a disk that has just failed.
+      if (this.#actions.cards.includes(cards['failed-disk']!) && stderr.includes('ERR_MODULE_NOT_FOUND')) continue;
       if (code === 124) this.#violate('command', `"${line}" does not end.`);
       else if (/\n\s+at .*:\d+:\d+/.test(stderr)) this.#violate('command', `"${line}" has crashed: ${stderr}`);
       else if (wasAlone && code !== 0)

@@ -22,7 +22,7 @@ export async function playRound(
   pair: RandomPair,
   { number, actions: drawn, hasTrial }: Round,
   table: Readonly<Record<string, Card>>,
-  isVerbose: boolean,
+  isVerbose: boolean = false,
 ): Promise<Played> {
   const active = await activeHost(pair);
   const hosts = { active, passive: peerOf(pair, active) };
