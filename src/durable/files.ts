@@ -58,6 +58,14 @@ export function replaceDurably(path: string, content: Content, mode: number, gid
   }
 }
 
+/** Changes one byte in place, which is atomic, and needs no free space. It follows no symbolic link. */
+export function setByteDurably(path: string, position: number, byte: number): void {
+  withFile(path, fs.constants.O_WRONLY | fs.constants.O_NOFOLLOW, undefined, (file) => {
+    fs.writeSync(file, Uint8Array.of(byte), 0, 1, position);
+    sync(file);
+  });
+}
+
 /** Throws `EEXIST` if the path exists. A failed write leaves no file, which would block the next attempt. */
 export function createDurably(path: string, content: Content, mode: number): void {
   withFile(path, 'wx', mode, (file) => {

@@ -1,7 +1,8 @@
 /** Stops the containers of the units that the cluster does not run on this host, and keeps the engines from starting them. */
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
-import { replaceDurably } from '../../durable/files.ts';
+import { setByteDurably } from '../../durable/files.ts';
 import { hasMarker } from '../../io/agents/start-markers.ts';
 import { containerUnits, engineStarters } from '../../io/agents/unit-drop-in.ts';
 import { propertyOf, showUnits } from '../unit-properties.ts';
@@ -99,12 +100,12 @@ export async function holdDockerStrays(host: EngineHost): Promise<void> {
   // With userns-remap, the containers are in a folder such as `100000.100000`.
   const files = ['', '[0-9]*.[0-9]*'].flatMap((top) => expandWildcards(join(root, top, 'containers/*/config.v2.json')));
   const all = files.flatMap((file) => {
-    const text = textOf(file);
-    const stored = storedContainer(text, textOf(join(dirname(file), 'hostconfig.json')));
-    return stored === undefined ? [] : { ...stored, file, text };
+    const stored = storedContainer(textOf(file), textOf(join(dirname(file), 'hostconfig.json')));
+    return stored === undefined ? [] : { ...stored, file };
   });
-  const flag = '"HasBeenStartedBefore":';
-  for (const one of all.filter(ownedBy(refused, all)))
-    if (!ownedBy(allowed, all)(one) && one.text.includes(`${flag}true`))
-      replaceDurably(one.file, one.text.replace(`${flag}true`, `${flag}false`), 0o600);
+  for (const one of all.filter(ownedBy(refused, all))) {
+    const at = readFileSync(one.file).indexOf('"HasBeenStartedBefore":true');
+    // Docker ignores a key that it does not know, and this change also works on a full disk.
+    if (at >= 0 && !ownedBy(allowed, all)(one)) setByteDurably(one.file, at + 1, '_'.charCodeAt(0));
+  }
 }

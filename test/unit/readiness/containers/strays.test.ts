@@ -1,4 +1,4 @@
-import { chmodSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { chmodSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { setMarker } from '../../../../src/io/agents/start-markers.ts';
@@ -67,7 +67,10 @@ function hostWith(lines: readonly string[], dockerState = 'active') {
       put(fileOf(Id, 'hostconfig.json'), JSON.stringify(HostConfig));
     }
     put(fileOf('damaged'), '{');
+    const space = () => containers.map(({ Id }) => statSync(fileOf(Id))).map(({ ino, size }) => [ino, size]);
+    const before = space();
     await holdDockerStrays(host);
+    expect(space(), 'A full disk has no room for a new or longer file').toEqual(before);
     return containers
       .map(({ Id }) => Id)
       .filter((id) => !JSON.parse(readFileSync(fileOf(id), 'utf8')).HasBeenStartedBefore);
