@@ -223,7 +223,13 @@ const faults: Readonly<Record<string, Fault>> = {
   }),
   'full-disk': inNamespaces({
     begin: (host) => host.fillDisk(),
-    repair: (host) => host.freeDisk(),
+    async repair(host, { plan }) {
+      await host.freeDisk();
+      if (!having('compose')(plan)) return;
+      // Docker gives up on a host that boots with a full disk.
+      await host.run(['systemctl', 'reset-failed', 'docker.service', 'docker.socket']);
+      await host.run(['systemctl', 'start', '--no-block', 'docker']);
+    },
     isOfDisk: true,
     strikes: 'host',
     noticeS: 15,

@@ -164,8 +164,9 @@ export class Judge {
       this.#violate('leftover', `A process on ${host.name} keeps a lock.`);
     const since = `--since=-${Math.ceil((performance.now() - this.#observer.beganMs) / 1000)}s`;
     const log = await host.must(['journalctl', '--quiet', '--all', '--output=cat', since]);
-    const [before, ...after] = log.split(ownStack);
-    if (after.length > 0) this.#violate('crash', `A process on ${host.name} has crashed: ${before!.slice(-400)}`);
+    const at = log.search(ownStack);
+    if (at >= 0)
+      this.#violate('crash', `A process on ${host.name} has crashed: ${log.slice(Math.max(0, at - 400), at + 800)}`);
   }
 
   #violate(rule: Rule, text: string): void {
