@@ -351,7 +351,7 @@ const commands: Readonly<Record<string, Command>> = {
   restart: { invoke: () => ({ argv: ['systemctl', 'restart', 'heartbeat'] }), forces: 2 },
   'restart-in-place': { invoke: () => ({ argv: ['heartbeat', '-R'] }), forces: 1 },
   drill: { invoke: () => pairbeat('drill', '--yes'), forces: 4 },
-  rehearse: { invoke: () => pairbeat('rehearse') },
+  rehearse: { fits: isCrm, invoke: () => pairbeat('rehearse') },
   backup: { invoke: () => pairbeat('backup', '/var/backups/pairbeat.backup') },
   patch: { fits: isCrm, invoke: () => pairbeat('patch', '--yes', '--watch', '1', '--', 'true'), forces: 4 },
   commit: {
