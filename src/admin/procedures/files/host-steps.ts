@@ -92,8 +92,12 @@ function configure(context: NodeContext, sets: readonly records.PathSet[]): void
   updateBootUnit(context);
 }
 
-const propose = (context: NodeContext, agreed: records.Agreements): void =>
-  changeState(context, ({ proposed }) => ({ proposed: { ...proposed, ...agreed } }));
+/** An earlier proposal that the peer has recorded is the agreement, and the new one may never replace it. */
+const propose = (context: NodeContext, next: records.Agreements): void =>
+  changeState(context, ({ agreed, proposed }) => {
+    const recorded = Object.entries(proposed).filter(([path, one]) => one && next[path]?.earlier.includes(one.id));
+    return { agreed: { ...agreed, ...Object.fromEntries(recorded) }, proposed: { ...proposed, ...next } };
+  });
 
 async function offer(context: NodeContext, agreed: records.Agreements, wanted: readonly string[]): Promise<string[]> {
   const paths = Object.keys(agreed);

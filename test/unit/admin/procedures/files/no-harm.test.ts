@@ -320,6 +320,22 @@ describe('a copy to the serving host', () => {
     expectBoth({ ...first, ...own, 'site/key': 'key 2' });
   });
 
+  it.each([2, 3, 4, 5])(
+    'can be corrected if the sender was lost after %i messages of the copy before',
+    async (count) => {
+      hosts.write('node2', { 'site/key': 'key 2' });
+      hosts.answersLeft = count;
+      await hosts.sync();
+      hosts.answersLeft = Number.POSITIVE_INFINITY;
+      hosts.write('node2', { 'site/bad': 'bad' });
+      expect(await hosts.sync()).toEqual(['taken-back node1']);
+      fs.rmSync(hosts.path('node2', 'site/bad'));
+      hosts.write('node2', { 'site/key': 'key 3' });
+      expect(await hosts.sync()).toEqual([]);
+      expectBoth({ ...first, 'site/key': 'key 3' });
+    },
+  );
+
   it('is taken back although the service writes meanwhile, and that write stays', async () => {
     world.onFailure = () => fs.writeFileSync(join(hosts.site, 'cache'), 'own');
     hosts.write('node2', { 'site/bad': 'bad', 'site/key': 'key 2' });
