@@ -90,6 +90,10 @@ export const healthMessages = {
     what: '{peer} is dead or unreachable: if {node} fails too, no node takes over.',
     advice: 'Bring {peer} back. If it is lost for good, install a new host and run "pairbeat replace {peer}".',
   },
+  'condition-peer-late': {
+    what: '{peer} is silent, and may have failed. It has asked for a longer deadtime, as for a restart of its daemon, and nothing is taken over before that ends.',
+    advice: 'Check whether {peer} is running.',
+  },
   'condition-peer-left': {
     what: 'heartbeat was stopped on {peer}: if {node} fails, no node takes over.',
     advice: 'Start it there: "systemctl start heartbeat".',

@@ -150,6 +150,18 @@ describe('status', () => {
     expect(status.protection.state).toBe('CANNOT FAIL OVER');
   });
 
+  it('of a node whose peer has asked for a longer deadtime, as for a restart, and stays silent', async () => {
+    const timing = 'keepalive 100ms\ndeadtime 30000ms\nwarntime 500ms\ninitdead 60000ms';
+    const [node1, node2] = await bootPair({ node2: { texts: { timing } } });
+    started.push(node1);
+    const codes = () => statusOf(node1).condition!.troubles.map(({ code }) => code);
+    await pass(2000);
+    expect(codes()).not.toContain('condition-peer-late');
+    node2.kill();
+    await pass(2000);
+    expect(codes()).toContain('condition-peer-late');
+  });
+
   it('of a node with a failed local link', async () => {
     const [node1] = await pair();
     const status = statusOf(node1, ['bcast/eth0']);
