@@ -13,6 +13,12 @@ it.each([
   expect(runComplaints(complaintsPlan(seed, isCrm)).violation).toBeUndefined();
 });
 
+it('counts the move of a service that reaches a sick host after the order to leave it', () => {
+  const plan = complaintsPlan(300_106_344, false);
+  const faults = plan.faults.map((fault) => (fault.kind === 'operator' ? { ...fault, atMs: 89_800 } : fault));
+  expect(runComplaints({ ...plan, faults }).violation).toBeUndefined();
+});
+
 it('counts one move if the daemon of a sick host restarts between the verdict and the fencing', () => {
   expect(runComplaints(complaintsPlan(300_523_167, false)).violation).toBeUndefined();
 });

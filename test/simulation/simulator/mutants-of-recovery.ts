@@ -61,6 +61,7 @@ const tooOften: readonly Mutant[] = [
     file: cases,
     find: "else if (source !== 'host') return;",
     replace: 'else return;',
+    test: 'test/simulation/simulator/complaint-runs.test.ts',
   },
   {
     name: "an order stands although the peer's count forbids it",
