@@ -41,6 +41,8 @@ export interface Fault<S extends AnySite = AnySite> extends Traits {
 
 export interface Invocation {
   readonly argv: readonly string[];
+  /** An exit code besides 0 that a healthy pair may give. */
+  readonly otherSuccess?: number;
   /** What the exit code 0 says about that moment, if nothing else happens in the round. */
   readonly hasEffect?: () => Promise<boolean>;
   /** What the exit code 0 says about each host from then on. It replaces an earlier promise of that name. */
@@ -51,6 +53,8 @@ export interface Command extends Traits {
   readonly invoke: (host: AnyHost, pair: RandomPair, round: number) => Invocation | Promise<Invocation>;
   /** The command with which the administrator ends it. The status must name that. */
   readonly endsWith?: string;
+  /** The time that it may add to a takeover (docs/reference/witness.md). */
+  readonly delayS?: number;
 }
 
 export type Card = Fault | Command;
@@ -315,6 +319,7 @@ const faults: Readonly<Record<string, Fault>> = {
   }),
 };
 
+const notAllJudged: number = 112;
 const pairbeat = (...words: string[]): Invocation => ({ argv: ['pairbeat', ...words] });
 const isConfigured = async (host: AnyHost, text: string): Promise<boolean> =>
   (await configuration(host)).includes(text);
@@ -349,9 +354,9 @@ const commands: Readonly<Record<string, Command>> = {
   refresh: { fits: isCrm, invoke: () => ({ argv: ['crm', 'resource', 'refresh'] }), forces: 2 },
   reload: { invoke: () => pairbeat('reload') },
   restart: { invoke: () => ({ argv: ['systemctl', 'restart', 'heartbeat'] }), forces: 2 },
-  'restart-in-place': { invoke: () => ({ argv: ['heartbeat', '-R'] }), forces: 1 },
+  'restart-in-place': { invoke: () => ({ argv: ['heartbeat', '-R'] }), forces: 1, delayS: 60 },
   drill: { invoke: () => pairbeat('drill', '--yes'), forces: 4 },
-  rehearse: { fits: isCrm, invoke: () => pairbeat('rehearse') },
+  rehearse: { fits: isCrm, invoke: () => ({ ...pairbeat('rehearse'), otherSuccess: notAllJudged }) },
   backup: { invoke: () => pairbeat('backup', '/var/backups/pairbeat.backup') },
   patch: { fits: isCrm, invoke: () => pairbeat('patch', '--yes', '--watch', '1', '--', 'true'), forces: 4 },
   commit: {

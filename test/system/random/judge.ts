@@ -195,7 +195,8 @@ export class Judge {
     // A host that has had a fault of its own may lack the right to serve without its peer.
     const mayWait = (struck.size === 2 && this.#actions.hasAbsentHost) || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.
-    const leftMs = sinceMs + (mayWait ? statusLagMs : this.#boundMs) - performance.now();
+    const delayMs = Math.max(0, ...this.#actions.cards.map((card) => (isFault(card) ? 0 : (card.delayS ?? 0) * 1000)));
+    const leftMs = sinceMs + (mayWait ? statusLagMs : this.#boundMs) + delayMs - performance.now();
     if (await within(Math.max(0, leftMs) + 2 * steadyMs, areServed, 200)) return;
     if (!mayWait) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
     for (const endMs = performance.now() + this.#boundMs; performance.now() < endMs;) {
@@ -247,7 +248,7 @@ export class Judge {
       if (this.#actions.cards.includes(cards['failed-disk']!) && stderr.includes('ERR_MODULE_NOT_FOUND')) continue;
       if (code === 124) this.#violate('command', `"${line}" does not end.`);
       else if (/\n\s+at .*:\d+:\d+/.test(stderr)) this.#violate('command', `"${line}" has crashed: ${stderr}`);
-      else if (wasAlone && code !== 0)
+      else if (wasAlone && code !== 0 && code !== invocation.otherSuccess)
         this.#violate('command', `"${line}" fails on a healthy pair: ${stdout}${stderr}`);
       else if (wasAlone && !hadEffect) this.#violate('command', `"${line}" exits with 0, but has no effect.`);
       if (code === 0 && invocation.promise !== undefined) this.#pair.promises.set(...invocation.promise);
