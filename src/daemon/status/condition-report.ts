@@ -42,6 +42,7 @@ export function presentTroubles(inputs: TroubleInputs): ConditionProblem[] {
     ...known,
     ...failedResources(node, resources, known, knowledge),
     ...rejectedPacketTroubles(node, transport, nowUs),
+    ...latePeer(node, nowUs),
     ...deadLinks(node, nodes),
     ...nodes
       .filter(({ name }) => hasLostPingNodes(node, name))
@@ -115,6 +116,12 @@ function rejectedPacketTroubles(
   return obstaclesSince(transport, sinceUs)
     .filter(({ code }) => !isInContact || code === 'replaced-host')
     .map((problem) => ({ state: 'degraded', problem }));
+}
+
+/** A peer that restarts its daemon asks for a longer deadtime, in which its host may fail too. */
+function latePeer({ peer, options }: NodeState, nowUs: Microseconds): ConditionProblem[] {
+  const isLate = peer.deadtimeMs > options.deadtimeMs && nowUs - peer.lastHeardUs > options.deadtimeMs * usPerMs;
+  return peer.presence === 'up' && isLate ? [degraded('condition-peer-late', { peer: options.peer })] : [];
 }
 
 /** Reports the peer's dead links only while the peer is up. Otherwise they would only repeat that it is absent. */

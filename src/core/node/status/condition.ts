@@ -13,7 +13,6 @@
  */
 
 import type { Problem } from '../../base/result.ts';
-import { usPerMs } from '../../base/types.ts';
 import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
@@ -231,8 +230,6 @@ function peerProblem(state: NodeState): ConditionProblem | undefined {
   if (peer.presence === 'never')
     return because(state.fencing.inherited === undefined ? 'condition-peer-never' : 'condition-peer-lost');
   if (peer.presence === 'silent') return because('condition-peer-dead');
-  const isLate = state.nowUs - peer.lastHeardUs > options.deadtimeMs * usPerMs;
-  if (isLate && peer.deadtimeMs > options.deadtimeMs) return because('condition-peer-late');
   // The peer is heard, but does not receive our packets.
   if (peer.notReceivingSinceUs !== undefined) return because('condition-peer-deaf');
   const joined = stageOf(state) === 'member' && (isHeartbeat3Peer(state) || peer.report?.stage === 'member');
