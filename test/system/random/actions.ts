@@ -91,10 +91,11 @@ export class Actions {
   }
 
   async #type(
-    { invoke, forces = 0 }: Command,
+    { invoke, strikes, forces = 0 }: Command,
     { card, endsAfterMs, interruption }: Action,
     host: AnyHost,
   ): Promise<void> {
+    if (strikes !== undefined) this.struck.add(host);
     const invocation = await invoke(host, this.#pair, this.#round);
     const [line, pidFile] = [invocation.argv.join(' '), `/run/${card}.pid`];
     this.#observer.note(`${host.name}# ${line}`);

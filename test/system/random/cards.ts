@@ -53,6 +53,8 @@ export interface Command extends Traits {
   readonly invoke: (host: AnyHost, pair: RandomPair, round: number) => Invocation | Promise<Invocation>;
   /** The command with which the administrator ends it. The status must name that. */
   readonly endsWith?: string;
+  /** It stops what runs on its host, whose data may then be outdated. */
+  readonly strikes?: 'host';
   /** The time that it may add to a takeover (docs/reference/witness.md). */
   readonly delayS?: number;
 }
@@ -353,7 +355,7 @@ const commands: Readonly<Record<string, Command>> = {
   cleanup: { invoke: () => pairbeat('cleanup'), forces: 2 },
   refresh: { fits: isCrm, invoke: () => ({ argv: ['crm', 'resource', 'refresh'] }), forces: 2 },
   reload: { invoke: () => pairbeat('reload') },
-  restart: { invoke: () => ({ argv: ['systemctl', 'restart', 'heartbeat'] }), forces: 2 },
+  restart: { invoke: () => ({ argv: ['systemctl', 'restart', 'heartbeat'] }), strikes: 'host', forces: 2 },
   'restart-in-place': { invoke: () => ({ argv: ['heartbeat', '-R'] }), forces: 1, delayS: 60 },
   drill: { invoke: () => pairbeat('drill', '--yes'), forces: 4 },
   rehearse: { fits: isCrm, invoke: () => ({ ...pairbeat('rehearse'), otherSuccess: notAllJudged }) },
