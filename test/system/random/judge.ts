@@ -85,9 +85,12 @@ export class Judge {
     const victim = await activeHost(this.#pair);
     this.#observer.note(`both hosts say PROTECTED, so ${victim.name} loses its power`);
     this.#actions.forces += 2;
+    // The status reports a service that is failing already as DOWN.
+    const down = new Set(this.#observer.failingSinceMs.keys());
+    const haveSurvived = (): boolean => down.isSupersetOf(this.#observer.failingSinceMs);
     await pullCord(victim);
     await within(reactionMs * this.#pair.slowness, () => false, 200);
-    if (!(await within(this.#boundMs, () => this.#observer.failingSinceMs.size === 0, 200)))
+    if (!(await within(this.#boundMs, haveSurvived, 200)))
       this.#violate('status', `The status said PROTECTED, but ${this.#failing()} did not survive a power cut.`);
   }
 
