@@ -37,6 +37,7 @@ import { peerStatementOf } from '../ownership/facts.ts';
 import type { CrmReport } from '../ownership/report-state.ts';
 import { isStepFull } from '../pace.ts';
 import { settleCutOff } from '../ping/cut-off.ts';
+import { isRestartOrdered } from '../recovery/services.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { settleCarriers } from './carrier.ts';
 import { readCleanupRequest } from './cleanup.ts';
@@ -138,7 +139,8 @@ export const crm: Manager = {
     return true;
   },
   // A monitor has found the resource running, so its earlier failure needs no recovery any more.
-  seenRunning: (state, { key }, intervalMs) => state.crm !== undefined && markRecovered(state.crm, key, intervalMs),
+  seenRunning: (state, { key }, intervalMs) =>
+    state.crm !== undefined && !isRestartOrdered(state, key) && markRecovered(state.crm, key, intervalMs),
   // A monitor that times out counts as failed, and not as an unknown result.
   isTimeoutFailure: true,
   leave: stopInOrderOnLeave,

@@ -45,7 +45,7 @@ import {
   type Side,
   sides,
 } from './recovery-state.ts';
-import { holdsAny, ownershipOn, serviceOf } from './services.ts';
+import { holdsAny, ownCaseOf, ownershipOn, serviceOf } from './services.ts';
 
 const timer = 'recovery';
 /** In this time every probe runs again, after a short symptom of the host that is to take over. */
@@ -109,7 +109,7 @@ export function settleRecovery(state: NodeState, manager: Manager): void {
 
 /** Whether this group would be restarted or moved now if its source confirmed the complaint. */
 export const awaitsConfirmation = (state: NodeState, key: string): boolean =>
-  state.recovery?.cases.get(`self service ${serviceOf(state, key)?.keys[0]}`)?.reason === 'unconfirmed';
+  ownCaseOf(state, key)?.reason === 'unconfirmed';
 
 function hasAnythingToRead(state: NodeState, side: Side): boolean {
   const [hidden, { own, peer }] = [hiddenOn(state, side), state.attributes];

@@ -5,7 +5,7 @@ import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
-import type { Service, Side } from './recovery-state.ts';
+import type { Case, Service, Side } from './recovery-state.ts';
 
 const byGroup = derived(
   (services: readonly Service[]): ReadonlyMap<string, Service> =>
@@ -15,6 +15,15 @@ const byGroup = derived(
 export const servicesOf = (state: NodeState): readonly Service[] => traitsOf(state).services(state.options);
 
 export const serviceOf = (state: NodeState, key: string): Service | undefined => byGroup(servicesOf(state)).get(key);
+
+export const ownCaseOf = (state: NodeState, key: string): Case | undefined =>
+  state.recovery?.cases.get(`self service ${serviceOf(state, key)?.keys[0]}`);
+
+/** The monitor of such a service passes, which must not cancel a restart that still waits for other stops. */
+export function isRestartOrdered(state: NodeState, key: string): boolean {
+  const { reason, restartedUs } = ownCaseOf(state, key) ?? {};
+  return reason !== undefined && restartedUs !== undefined;
+}
 
 export function ownershipOn(state: NodeState, side: Side, key: string): OwnershipState {
   const group = findGroup(state, key);

@@ -129,7 +129,7 @@ export class VirtualPair {
   }
 
   /** Makes every call of this action fail on the node, until `shared.faults` is cleared. */
-  fail(node: NodeName, resource: string, action: string, result = 1): void {
+  fail(node: NodeName, resource: string, action: string, result: number | 'hang' = 1): void {
     const fault = { kind: 'fault', node, resource, action, result, repeat: 'always' } as const;
     this.shared.faults.set(`${node}.${resource}.${action}`, fault);
   }

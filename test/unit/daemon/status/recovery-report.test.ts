@@ -126,6 +126,21 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       await expectWait(pair, 'request fails', 'no-better-host', /node2 is not online.*restarted in 4 min/);
     }));
 
+  if (mode === 'crm')
+    it('restarts a service whose monitor passes while a slow dependent stops, also after a new plan', () =>
+      withPair('none', async (pair) => {
+        const lines =
+          'primitive app ocf:test:Recorder op stop timeout=8s on-fail=ignore\norder first Mandatory: web app\n';
+        await crm(pair, 'node1', ['-F', 'configure'], lines);
+        await pair.stop('node2');
+        await pair.pass(5000);
+        pair.fail('node1', 'app', 'stop', 'hang');
+        await failRequest(pair, 'now');
+        await pair.pass(6500);
+        await crm(pair, 'node1', ['node', 'attribute', 'node1', 'set', 'a', 'b']);
+        expect(await pair.within(12_000, () => pair.shared.log.includes('end node1 web stop'))).toBe(true);
+      }));
+
   it('says how long a symptom of the host delays the recovery of a request', () =>
     withPair('none', async (pair) => {
       symptoms.node1 = 'systemd';
