@@ -12,7 +12,7 @@ import { forgetPatch, type Inspection, inspect, inspectWhenQuiet, problemOf, typ
 import { type Delivery, install, requireAdded, requireAllowed } from './install.ts';
 import { namedReaders, readersOf, reload, runTests, surveyServices } from './services.ts';
 import { updateBootUnit } from './start-order.ts';
-import { changeState, readVersion, withAgreed, withWholeFiles } from './store.ts';
+import { changeState, readVersion, recordedProposal, withAgreed, withWholeFiles } from './store.ts';
 import { takeBack, watchServices, workingServices } from './trial.ts';
 import { requireTrustedWriters } from './writers.ts';
 
@@ -92,11 +92,14 @@ function configure(context: NodeContext, sets: readonly records.PathSet[]): void
   updateBootUnit(context);
 }
 
-/** An earlier proposal that the peer has recorded is the agreement, and the new one may never replace it. */
+/** The new proposal may never become an agreement, so a recorded one must not be lost with it. */
 const propose = (context: NodeContext, next: records.Agreements): void =>
-  changeState(context, ({ agreed, proposed }) => {
-    const recorded = Object.entries(proposed).filter(([path, one]) => one && next[path]?.earlier.includes(one.id));
-    return { agreed: { ...agreed, ...Object.fromEntries(recorded) }, proposed: { ...proposed, ...next } };
+  changeState(context, (state) => {
+    const recorded = Object.entries(next).map(([path, one]) => [
+      path,
+      recordedProposal(state, path, one) ?? state.agreed[path],
+    ]);
+    return { agreed: { ...state.agreed, ...Object.fromEntries(recorded) }, proposed: { ...state.proposed, ...next } };
   });
 
 async function offer(context: NodeContext, agreed: records.Agreements, wanted: readonly string[]): Promise<string[]> {

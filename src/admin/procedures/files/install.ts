@@ -97,13 +97,14 @@ export async function install(
       writer.makeParents(parents);
       writer.apply(journal.paths[at]!.changes, known[at]);
     }
-    const { agreed: former } = readState(context);
+    const earlier = readState(context);
     const installed = deliveries.map(({ path, entries: wanted, lineage, sends, restores }) => {
       const { entries, stamp, digest } = readTree(path);
       const [left] = changesBetween(wanted, entries);
       if (left !== undefined) throw new Obstacle('kept-files-not-replaced', { path: shownName(path, left.name) });
       const agreement = lineage === undefined ? restores : { ...lineage, entries, stamp };
-      return { path, agreement, tried: { path, entries: wanted, sends: sends ?? digest, former: former[path] } };
+      const former = store.recordedProposal(earlier, path, lineage) ?? earlier.agreed[path];
+      return { path, agreement, tried: { path, entries: wanted, sends: sends ?? digest, former } };
     });
     const agreed = installed.flatMap(({ path, agreement }) => (agreement === undefined ? [] : [[path, agreement]]));
     const tried = installed.map((one) => one.tried);

@@ -1,6 +1,8 @@
 /** Changes this host's records of the kept paths, keeps previous versions, and undoes a copy that has not ended. */
+
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Lineage } from '../../../core/kept-files/direction.ts';
 import { byName, changesBetween, type Entry, identityOf, keptLimits } from '../../../core/kept-files/entries.ts';
 import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { lockDirectory } from '../../../io/files/directory-lock.ts';
@@ -60,6 +62,13 @@ export const withAgreed = (state: records.KeptState, agreed: records.Agreements)
   agreed: { ...state.agreed, ...agreed },
   proposed: Object.fromEntries(Object.entries(state.proposed).filter(([path]) => !(path in agreed))),
 });
+
+/** A proposal is the agreement once the peer has recorded it, which the lineage of the next copy shows. */
+export const recordedProposal = (
+  { proposed }: records.KeptState,
+  path: string,
+  next?: Lineage,
+): records.Agreements[string] => (next?.earlier.includes(proposed[path]?.id ?? '') ? proposed[path] : undefined);
 
 /** The latest version of each path stays, however often other paths change. */
 export const withVersion = ({ versions }: records.KeptState, version: records.Version): records.Version[] =>

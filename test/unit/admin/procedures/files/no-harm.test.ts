@@ -13,7 +13,7 @@ import { takeLock } from '../../../../../src/io/files/command-lock.ts';
 import { readMarks, setMark } from '../../../../../src/io/kept-files/marks.ts';
 import { withPackageTimes } from '../../../../../src/io/kept-files/package-times.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
-import { readTroubles } from '../../../../../src/io/kept-files/records.ts';
+import { readState, readTroubles } from '../../../../../src/io/kept-files/records.ts';
 import { filesCheck } from '../../../../../src/readiness/host/files-check.ts';
 import { removeTemporaryDirectories } from '../../../../support/temporary-directory.ts';
 import { type Node, TwoHosts } from './two-hosts.ts';
@@ -335,6 +335,22 @@ describe('a copy to the serving host', () => {
       expectBoth({ ...first, 'site/key': 'key 3' });
     },
   );
+
+  it('can be corrected if its receiver was lost as the sender of the copy before', async () => {
+    changeState(hosts.context('node1'), ({ agreed }) => ({
+      agreed: { [hosts.site]: { ...agreed[hosts.site]!, id: 'older', earlier: [] } },
+      proposed: agreed,
+    }));
+    changeState(hosts.context('node2'), ({ agreed }) => ({
+      agreed: { [hosts.site]: { ...agreed[hosts.site]!, earlier: ['older'] } },
+    }));
+    hosts.write('node2', { 'site/bad': 'bad' });
+    expect(await hosts.sync()).toEqual(['taken-back node1']);
+    expect(readState(hosts.context('node1')).agreed[hosts.site]!.id).not.toBe('older');
+    fs.rmSync(hosts.path('node2', 'site/bad'));
+    hosts.write('node2', { 'site/key': 'key 3' });
+    expect(await hosts.sync()).toEqual([]);
+  });
 
   it('is taken back although the service writes meanwhile, and that write stays', async () => {
     world.onFailure = () => fs.writeFileSync(join(hosts.site, 'cache'), 'own');
