@@ -42,7 +42,6 @@ export function presentTroubles(inputs: TroubleInputs): ConditionProblem[] {
     ...known,
     ...failedResources(node, resources, known, knowledge),
     ...rejectedPacketTroubles(node, transport, nowUs),
-    ...latePeer(node, nowUs),
     ...deadLinks(node, nodes),
     ...nodes
       .filter(({ name }) => hasLostPingNodes(node, name))
@@ -119,9 +118,9 @@ function rejectedPacketTroubles(
 }
 
 /** A peer that restarts its daemon asks for a longer deadtime, in which its host may fail too. */
-function latePeer({ peer, options }: NodeState, nowUs: Microseconds): ConditionProblem[] {
+export function latePeer({ peer, options }: NodeState, nowUs: Microseconds): Problem[] {
   const isLate = peer.deadtimeMs > options.deadtimeMs && nowUs - peer.lastHeardUs > options.deadtimeMs * usPerMs;
-  return peer.presence === 'up' && isLate ? [degraded('condition-peer-late', { peer: options.peer })] : [];
+  return peer.presence === 'up' && isLate ? [{ code: 'condition-peer-late', fields: { peer: options.peer } }] : [];
 }
 
 /** Reports the peer's dead links only while the peer is up. Otherwise they would only repeat that it is absent. */

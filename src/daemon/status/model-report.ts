@@ -16,7 +16,7 @@ import { describe } from '../../messages/catalogue.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, Protection, StatusReport } from '../../protocol/status.ts';
-import { presentTroubles } from './condition-report.ts';
+import { latePeer, presentTroubles } from './condition-report.ts';
 import { limitedReasons } from './limited-reasons.ts';
 import { earlierFailureReasons } from './model-failures.ts';
 import { startingUnits, withFindings } from './model-findings.ts';
@@ -72,8 +72,9 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
   // Failed starts and stops are left out here, because they count for each resource.
   const pair = protectionOf(node, []);
   const isPairReady = pair.state !== 'CANNOT FAIL OVER' && node.peer.presence === 'up';
-  const blockers = (isPairReady ? causesFirst([...new Set(problems.values())]) : [withManageCommand(pair, inputs)]).map(
-    (problem) => reasonOf('degraded', problem),
+  const obstacles = [...latePeer(node, inputs.nowUs), ...causesFirst([...new Set(problems.values())])];
+  const blockers = (isPairReady ? obstacles : [withManageCommand(pair, inputs)]).map((problem) =>
+    reasonOf('degraded', problem),
   );
   const split =
     node.split === undefined ? [] : [{ code: 'split-record', fields: { groups: node.split.groups.join(' ') } }];

@@ -60,9 +60,7 @@ export const columns: Readonly<Record<string, Column>> = {
       const running = service ?? `running on ${primary}`;
       const possible = isProtected ? 'possible, and safe from a split brain' : 'possible, but risks a split brain';
       return {
-        service: { ok: running, degraded: `${running}; the pair needs attention`, down: 'a resource is not serving' }[
-          state
-        ],
+        service: state === 'down' ? 'a resource is not serving' : running,
         failover: canFailOver ? possible : 'the loss of a node might not be survived',
       };
     },

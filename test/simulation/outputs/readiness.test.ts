@@ -59,9 +59,7 @@ describe.each(modes)('readiness findings in %s mode', { timeout: 120_000 }, (mod
         }
       const { out } = await pairbeat(site.pair, 'node1', 'status');
       expect(out).toMatch(/Checked on node1 and node2\n.*web: the unit/);
-      expect(out).toMatch(
-        /^DOWN: +Service: +a resource is not serving\nPROTECTED +Failover: possible, .*\n\n- .*No answer/,
-      );
+      expect(out).toMatch(/^DOWN: +Service: +a resource is not serving\n +Failover: possible, .*\n\n- .*No answer/);
     }));
 
   it('show a unit that has not answered yet as starting, on both nodes', () =>

@@ -70,23 +70,26 @@ function answersText(terminal: Terminal, status: StatusReport): string {
   const model = modelOf(status);
   const condition = status.condition?.state ?? 'healthy';
   const { state } = status.protection;
-  const service = [conditionWords[condition], { text: `Service:  ${serviceAnswer(model, condition)}` }];
+  const service = [conditionWords[condition], { text: `Service:  ${serviceAnswer(model, condition, status.node)}` }];
   const failover = [
-    { text: state, tone: protectionTone[state] ?? 'bad' },
+    // A script that looks for this word must not find it during an outage.
+    { text: condition === 'down' && state === 'PROTECTED' ? '' : state, tone: protectionTone[state] ?? 'bad' },
     { text: `Failover: ${failoverAnswer(model.verdict, state)}` },
   ];
   // Scripts read the first word of the output, which is the protection state only if nothing is wrong.
   return table(terminal, condition === 'healthy' ? [failover, service] : [service, failover]);
 }
 
-function serviceAnswer(model: ClusterModel, condition: Condition): string {
+function serviceAnswer(model: ClusterModel, condition: Condition, self: string): string {
   if (condition === 'down') return 'a resource is not serving';
-  const nodes = servingNodesOf(model).join(' and ');
+  const isPeerLate = model.verdict.reasons.some(({ code }) => code === 'condition-peer-late');
+  const nodes = servingNodesOf(model)
+    .filter((name) => name === self || !isPeerLate)
+    .join(' and ');
   const isPartly = model.resources.some(({ servingOn }) => servingOn.length === 0);
   const running = nodes && `${isPartly ? 'partly ' : ''}running on ${nodes}`;
-  if (condition === 'healthy') return running || 'stopped';
   // An unmanaged resource may still run on a peer whose daemon has stopped.
-  return `${running || 'not known to be running'}; the pair needs attention`;
+  return running || (condition === 'healthy' ? 'stopped' : 'not known to be running');
 }
 
 function failoverAnswer({ canFailOver }: Verdict, state: Protection): string {

@@ -160,6 +160,7 @@ describe('status', () => {
     node2.kill();
     await pass(2000);
     expect(codes()).toContain('condition-peer-late');
+    expect(statusOf(node1).protection.state).toBe('CANNOT FAIL OVER');
   });
 
   it('of a node with a failed local link', async () => {
