@@ -58,7 +58,7 @@ export function replaceDurably(path: string, content: Content, mode: number, gid
   }
 }
 
-/** Changes one byte in place, which is atomic, and needs no free space. It follows no symbolic link. */
+/** Changes one byte in place, which is atomic. Only a file system that copies on write needs free space for that. */
 export function setByteDurably(path: string, position: number, byte: number): void {
   withFile(path, fs.constants.O_WRONLY | fs.constants.O_NOFOLLOW, undefined, (file) => {
     fs.writeSync(file, Uint8Array.of(byte), 0, 1, position);
