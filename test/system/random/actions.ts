@@ -10,6 +10,7 @@ import { type RandomPair, serves } from './pair.ts';
 import type { Action } from './plan.ts';
 
 export interface Typed {
+  readonly host: AnyHost;
   readonly invocation: Invocation;
   readonly outcome: Outcome;
   readonly hadEffect: boolean;
@@ -95,7 +96,7 @@ export class Actions {
     { card, endsAfterMs, interruption }: Action,
     host: AnyHost,
   ): Promise<void> {
-    if (strikes !== undefined) this.struck.add(host);
+    if (strikes !== undefined && this.struck.size > 0) this.struck.add(host);
     const invocation = await invoke(host, this.#pair, this.#round);
     const [line, pidFile] = [invocation.argv.join(' '), `/run/${card}.pid`];
     this.#observer.note(`${host.name}# ${line}`);
@@ -105,7 +106,7 @@ export class Actions {
       const said = outcome.code === 0 ? '' : `: ${outcome.stderr.replace(/\s+/g, ' ').slice(0, 300)}`;
       this.#observer.note(`"${line}" exits with ${outcome.code}${said}`);
       const wasAlone = this.cards.length === 1 && this.forces === forces && !isInterrupted;
-      return { invocation, outcome, hadEffect: (await invocation.hasEffect?.()) !== false, wasAlone };
+      return { host, invocation, outcome, hadEffect: (await invocation.hasEffect?.()) !== false, wasAlone };
     });
     this.commands.push(typed);
     this.#notice();

@@ -53,10 +53,8 @@ export interface Command extends Traits {
   readonly invoke: (host: AnyHost, pair: RandomPair, round: number) => Invocation | Promise<Invocation>;
   /** The command with which the administrator ends it. The status must name that. */
   readonly endsWith?: string;
-  /** It stops what runs on its host, whose data may then be outdated. */
+  /** It stops what runs on its host. After a fault of the peer, the data there may then be outdated. */
   readonly strikes?: 'host';
-  /** The time that it may add to a takeover (docs/reference/witness.md). */
-  readonly delayS?: number;
 }
 
 export type Card = Fault | Command;
@@ -322,6 +320,8 @@ const faults: Readonly<Record<string, Fault>> = {
 };
 
 const notAllJudged: number = 112;
+const hasOnlyUnits = ({ features }: PairPlan): boolean =>
+  !features.some((name) => /compose|postgresql|volume/.test(name));
 const pairbeat = (...words: string[]): Invocation => ({ argv: ['pairbeat', ...words] });
 const isConfigured = async (host: AnyHost, text: string): Promise<boolean> =>
   (await configuration(host)).includes(text);
@@ -356,9 +356,12 @@ const commands: Readonly<Record<string, Command>> = {
   refresh: { fits: isCrm, invoke: () => ({ argv: ['crm', 'resource', 'refresh'] }), forces: 2 },
   reload: { invoke: () => pairbeat('reload') },
   restart: { invoke: () => ({ argv: ['systemctl', 'restart', 'heartbeat'] }), strikes: 'host', forces: 2 },
-  'restart-in-place': { invoke: () => ({ argv: ['heartbeat', '-R'] }), forces: 1, delayS: 60 },
+  'restart-in-place': { invoke: () => ({ argv: ['heartbeat', '-R'] }), forces: 1 },
   drill: { invoke: () => pairbeat('drill', '--yes'), forces: 4 },
-  rehearse: { fits: isCrm, invoke: () => ({ ...pairbeat('rehearse'), otherSuccess: notAllJudged }) },
+  rehearse: {
+    fits: isCrm,
+    invoke: (_, { plan }) => ({ ...pairbeat('rehearse'), otherSuccess: hasOnlyUnits(plan) ? 0 : notAllJudged }),
+  },
   backup: { invoke: () => pairbeat('backup', '/var/backups/pairbeat.backup') },
   patch: { fits: isCrm, invoke: () => pairbeat('patch', '--yes', '--watch', '1', '--', 'true'), forces: 4 },
   commit: {

@@ -27,6 +27,8 @@ const steadyMs: number = 1500;
 const statusLagMs: number = 30_000;
 /** A replica has been rebuilt, a hold has ended, and the readiness checks have run again. */
 const recoveryMs: number = 240_000;
+/** `heartbeat -R` adds this to the deadtime, and to the lease (docs/reference/witness.md). */
+const restartGraceMs: number = 30_000;
 /** The ledger permits this many moves without a pause, which is longer than a round. */
 const freeMoves: number = 2;
 
@@ -198,7 +200,8 @@ export class Judge {
     // A host that has had a fault of its own may lack the right to serve without its peer.
     const mayWait = (struck.size === 2 && this.#actions.hasAbsentHost) || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.
-    const delayMs = Math.max(0, ...this.#actions.cards.map((card) => (isFault(card) ? 0 : (card.delayS ?? 0) * 1000)));
+    const isTakeoverSlow = this.#actions.hasAbsentHost && this.#actions.cards.includes(cards['restart-in-place']!);
+    const delayMs = isTakeoverSlow ? restartGraceMs * (this.#pair.witness ? 2 : 1) : 0;
     const leftMs = sinceMs + (mayWait ? statusLagMs : this.#boundMs) + delayMs - performance.now();
     if (await within(Math.max(0, leftMs) + 2 * steadyMs, areServed, 200)) return;
     if (!mayWait) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
@@ -212,7 +215,9 @@ export class Judge {
   /** An administrator clears failures and ends what he or she has begun. A standby of a procedure must end by itself. */
   #isRoutine(command: string): boolean {
     const ends = this.#actions.cards.flatMap((card) => (isFault(card) ? [] : (card.endsWith ?? [])));
-    return ends.some((end) => command.startsWith(end)) || /cleanup|resume|files keep/.test(command);
+    // Without a fault, no edit may be held.
+    if (command.includes('files keep')) return this.#actions.cards.some(isFault);
+    return ends.some((end) => command.startsWith(end)) || /cleanup|resume/.test(command);
   }
 
   /** Runs the first permitted command that the status of each working host names. */
@@ -245,11 +250,12 @@ export class Judge {
   async #judgeCommands(): Promise<void> {
     this.#actions.disabled.clear();
     const timer = setInterval(() => this.#switchOn(), 1000);
-    for (const { invocation, outcome, hadEffect, wasAlone } of await Promise.all(this.#actions.commands)) {
+    for (const { host, invocation, outcome, hadEffect, wasAlone } of await Promise.all(this.#actions.commands)) {
       const [line, { code, stdout, stderr }] = [invocation.argv.join(' '), outcome];
       // A program cannot load the rest of itself from a disk that has just failed.
-      if (this.#actions.cards.includes(cards['failed-disk']!) && stderr.includes('ERR_MODULE_NOT_FOUND')) continue;
+      const hasLostDisk = this.#actions.cards.includes(cards['failed-disk']!) && this.#actions.struck.has(host);
       if (code === 124) this.#violate('command', `"${line}" does not end.`);
+      else if (hasLostDisk && stderr.includes('ERR_MODULE_NOT_FOUND')) continue;
       else if (/\n\s+at .*:\d+:\d+/.test(stderr)) this.#violate('command', `"${line}" has crashed: ${stderr}`);
       else if (wasAlone && code !== 0 && code !== invocation.otherSuccess)
         this.#violate('command', `"${line}" fails on a healthy pair: ${stdout}${stderr}`);
