@@ -1,5 +1,4 @@
 /** Changes this host's records of the kept paths, keeps previous versions, and undoes a copy that has not ended. */
-
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lineage } from '../../../core/kept-files/direction.ts';
