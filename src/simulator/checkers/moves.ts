@@ -228,6 +228,8 @@ export class Moves implements Checker {
       this.apartUs,
       this.#cleanedUs,
       this.#sickUs[1 - holder]! + 45 * usPerSecond,
+      // A sick host that was fenced is held from its return.
+      this.#sickUs[1 - holder] === never ? never : this.apartUs + 45 * usPerSecond,
       there.services[at]!.checkFailedUs + minuteUs,
     ];
     return holdEndsUs.some((us) => Math.abs(nowUs - us) <= 2 * usPerSecond);
