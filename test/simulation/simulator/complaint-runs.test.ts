@@ -9,6 +9,7 @@ it.each([
   ['a failback of a failing primary to a node that has just joined', 300_401_750, true],
   ['a move from a sick host that was ordered during a split brain', 300_402_017, true],
   ['a move whose stops lost packets have delayed until the verdict had changed', 300_658_727, true],
+  ['a move to a node whose reboot had not been noticed yet', 300_811_104, true],
 ])('counts %s', (_, seed, isCrm) => {
   expect(runComplaints(complaintsPlan(seed, isCrm)).violation).toBeUndefined();
 });
@@ -25,6 +26,10 @@ it('counts one move if the daemon of a sick host restarts between the verdict an
 
 it('lets a paused service follow the others from a sick host on which it was still starting', () => {
   expect(runComplaints(complaintsPlan(300_603_796, false)).violation).toBeUndefined();
+});
+
+it('leaves a failback uncounted that the end of a hold began just before a complaint', () => {
+  expect(runComplaints(complaintsPlan(300_810_446, true)).violation).toBeUndefined();
 });
 
 it("leaves the failback after a cleanup out of the moves of a fault's first hour", () => {

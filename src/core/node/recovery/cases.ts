@@ -219,9 +219,9 @@ export const isInTransit = (state: NodeState, { side, order }: Case): boolean =>
     ran.some((key) => ownershipOn(state, side, key) !== 'running'),
   );
 
-/** A host that was reset may be back before it has counted as silent. */
-const isPeerGone = ({ peer }: NodeState, order: Case['order']): boolean =>
-  peer.presence !== 'up' || peer.generation !== order?.peerGeneration;
+/** A host that was reset may be back before it has counted as silent. A move to that host then continues. */
+const isPeerGone = ({ peer }: NodeState, { side, order }: Case): boolean =>
+  peer.presence !== 'up' || (side === 'peer' && peer.generation !== order?.peerGeneration);
 
 /** The reports of the peer's new daemon show whether its host was reset, or still runs the services. */
 function awaitsPeerReport(state: NodeState, { side, order }: Case): boolean {
@@ -237,7 +237,7 @@ const lastStopUs = ({ order, movingUs = 0 }: Case): Microseconds => Math.max(ord
 function isOrderKept(state: NodeState, one: Case, isOpen: boolean): boolean {
   const { order, source, reason } = one;
   if (order === undefined) return false;
-  if (isPeerGone(state, order)) return awaitsPeerReport(state, one);
+  if (isPeerGone(state, one)) return awaitsPeerReport(state, one);
   if (source === 'host' && (isOpen || state.fencing.fencesSickPeer)) return true;
   if (order.pending.size === 0) return false;
   if (state.nowUs < (one.fencingUntilUs ?? 0)) return true;
@@ -252,7 +252,7 @@ function countArrivals(state: NodeState, one: Case): void {
   const { nowUs, peer, options } = state;
   const { side, source, cause, order } = one;
   if (order === undefined || awaitsPeerReport(state, one)) return;
-  const isLost = isPeerGone(state, order);
+  const isLost = isPeerGone(state, one);
   order.mayFence ||= !isLost && isInTransit(state, one);
   for (const [key, pending] of order.pending) {
     const service = serviceOf(state, key);
