@@ -84,16 +84,22 @@ it.each([
   expect(await run(jobs)).toMatchObject({ hasPassed: true, ran: 'short mixed long' });
 });
 
-it('two suites that compute run side by side when no other kind is left, and each runs once', async () => {
-  const untilSecond = "while (!fs.readFileSync(TRACE, 'utf8').includes('second')); check('first')";
-  const jobs = [
-    job('first', untilSecond),
-    job('second', "fs.appendFileSync(TRACE, 'begun '); check('second')"),
-    job('waits', "check('waits')", 'waits'),
-    job('mixed', "check('mixed')", 'mixed'),
-  ];
-  expect(await run(jobs)).toMatchObject({ hasPassed: true, ran: 'waits mixed begun second first' });
-});
+it.each([
+  ['computes', 'waits'],
+  ['waits', 'computes'],
+] as const)(
+  'two suites of the kind %s run side by side when no other kind is left, and each runs once',
+  async (load, other) => {
+    const untilSecond = "while (!fs.readFileSync(TRACE, 'utf8').includes('second')); check('first')";
+    const jobs = [
+      job('first', untilSecond, load),
+      job('second', "fs.appendFileSync(TRACE, 'begun '); check('second')", load),
+      job('other', "check('other')", other),
+      job('mixed', "check('mixed')", 'mixed'),
+    ];
+    expect(await run(jobs)).toMatchObject({ hasPassed: true, ran: 'other mixed begun second first' });
+  },
+);
 
 it('a long run prints its time, and passes', async () => {
   const ended = await run([job('one', "check('a')")]);

@@ -72,9 +72,10 @@ export async function runPlan(plan: Plan, context: RunContext): Promise<void> {
   try {
     const lanes = [runInTurn('computes'), runInTurn('waits')];
     const freeLane = Promise.race(lanes).then(() => runInTurn('mixed'));
-    // Several suites compute on one core only, so the lane of those that wait takes some of them when it is free.
+    // Most suites use one core only, so the free lane takes what the other one has left.
     const hasTwoLanes = due.some(({ suite }) => suite.load === 'waits');
-    await Promise.all([...lanes, freeLane.then(() => (hasTwoLanes ? runInTurn('computes') : undefined))]);
+    const help = (): Promise<void> => runInTurn('computes').then(() => runInTurn('waits'));
+    await Promise.all([...lanes, freeLane.then(() => (hasTwoLanes ? help() : undefined))]);
     await runInTurn('alone');
   } finally {
     progress?.stop();

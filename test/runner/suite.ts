@@ -29,7 +29,7 @@ export interface Suite {
   readonly someNeed?: readonly RequirementName[];
   /**
    * One suite that computes runs beside one that mostly waits. The mixed ones follow whichever kind finishes first. After
-   * them, two suites that compute run side by side. The others run at the end, one at a time.
+   * them, two suites of the remaining kind run side by side. The others run at the end, one at a time.
    */
   readonly load: 'computes' | 'waits' | 'mixed' | 'alone';
   /** Further names. Every suite also has the name `test:NAME`. */
