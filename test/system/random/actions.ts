@@ -92,11 +92,11 @@ export class Actions {
   }
 
   async #type(
-    { invoke, strikes, forces = 0 }: Command,
+    { invoke, strikes, endsWith, forces = 0 }: Command,
     { card, endsAfterMs, interruption }: Action,
     host: AnyHost,
   ): Promise<void> {
-    if (strikes !== undefined && this.struck.size > 0) this.struck.add(host);
+    if (strikes !== undefined && (endsWith !== undefined || this.struck.size > 0)) this.struck.add(host);
     const invocation = await invoke(host, this.#pair, this.#round);
     const [line, pidFile] = [invocation.argv.join(' '), `/run/${card}.pid`];
     this.#observer.note(`${host.name}# ${line}`);

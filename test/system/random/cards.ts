@@ -53,7 +53,7 @@ export interface Command extends Traits {
   readonly invoke: (host: AnyHost, pair: RandomPair, round: number) => Invocation | Promise<Invocation>;
   /** The command with which the administrator ends it. The status must name that. */
   readonly endsWith?: string;
-  /** It stops what runs on its host. After a fault of the peer, the data there may then be outdated. */
+  /** It stops what runs on its host. If that lasts, or follows a fault, the data there may be outdated. */
   readonly strikes?: 'host';
 }
 
@@ -347,6 +347,7 @@ const commands: Readonly<Record<string, Command>> = {
   standby: {
     invoke: (host) => ({ ...pairbeat('standby'), hasEffect: async () => !(await serves(host)) }),
     endsWith: 'pairbeat online',
+    strikes: 'host',
     weight: 2,
     mayWait: true,
     forces: 2,
