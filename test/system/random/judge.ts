@@ -43,7 +43,9 @@ const heldEdit: RegExp =
 function commandsIn(status: string): string[] {
   const [, ...editors] = heldEdit.exec(status) ?? [];
   const kept = editors.filter(Boolean).map((node) => `pairbeat files keep ${node} /etc/nginx`);
-  return [...[...status.matchAll(remedies)].map(([, command, words]) => `${command}${words}`), ...kept];
+  // Only another rehearsal ends the finding of one.
+  const again = /In a rehearsal.*?"(pairbeat readiness)"/.exec(status)?.[1] ?? [];
+  return [...status.matchAll(remedies)].map(([, command, words]) => `${command}${words}`).concat(kept, again);
 }
 
 const lockSocket: RegExp = /\/run\/heartbeat\/\S*\.lock$/m;
@@ -215,8 +217,8 @@ export class Judge {
   /** An administrator clears failures and ends what he or she has begun. A standby of a procedure must end by itself. */
   #isRoutine(command: string): boolean {
     const ends = this.#actions.cards.flatMap((card) => (isFault(card) ? [] : (card.endsWith ?? [])));
-    // Without a fault, no edit may be held.
-    if (command.includes('files keep')) return this.#actions.cards.some(isFault);
+    // Without a fault, no edit may be held, and no rehearsal may fail.
+    if (/files keep|readiness/.test(command)) return this.#actions.cards.some(isFault);
     return ends.some((end) => command.startsWith(end)) || /cleanup|resume/.test(command);
   }
 
