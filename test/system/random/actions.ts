@@ -52,6 +52,8 @@ export class Actions {
     await sleep(action.atMs);
     this.cards.push(card);
     this.forces += card.forces ?? 0;
+    // Another card may move the service away before the pair has noticed the fault.
+    this.hasHiddenFault ||= this.forces > 0 && this.cards.some((one) => isFault(one) && one.isHidden);
     this.mayWait ||= card.mayWait === true && !(isFault(card) && action.endsAfterMs !== undefined);
     await (isFault(card) ? this.#strike(card, action, host) : this.#type(card, action, host));
   }
