@@ -73,7 +73,12 @@ export const featureCards: Readonly<Record<string, FeatureCard>> = {
   files: {
     ...features.files,
     fits: inCrmMode,
-    works: (pair) => pair.site.both(untilEditsCount).then(() => features.files.works(pair)),
+    async works(pair) {
+      await pair.site.both(untilEditsCount);
+      await features.files.works(pair);
+      // This ends the watch of that copy, which a fault of the next round would take back.
+      await pair.site.hosts[0].must(['pairbeat', 'files', 'sync', '--yes']);
+    },
   },
   shop: {
     ...features.service,
