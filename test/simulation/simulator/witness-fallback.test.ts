@@ -155,7 +155,8 @@ describe('a node with etcd', { timeout: 0 }, () => {
 
   it('does not rely on devices that have failed together with the witness', () => {
     const world = startPair(withEtcd, ['present', 'present']);
-    // The next regular probe may be an hour away.
+    // A regular probe has just begun, and the next one may be an hour away.
+    wait(world, 1);
     for (const { daemon } of world.machines)
       expect(daemon!.engine.node.timers.armed.delete('fence devices')).toBe(true);
     world.fences.unreachable.add('fence0');
