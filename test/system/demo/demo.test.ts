@@ -114,7 +114,13 @@ it('fails over, obeys an action of the page, and leaves nothing after kill -9', 
 
   await demo.press('pull-node1');
   const view = (await demo.answersFrom('node2')).demo!;
-  expect(view.lastOutageMs).toBeGreaterThan(1000);
+  // A busy machine may lose a later request too, and that is then the last outage.
+  const [last, first] = [
+    view.answers.findLast(({ node }) => node === 'node1')!,
+    view.answers.find(({ node }) => node === 'node2')!,
+  ];
+  expect(first.atMs - last.atMs).toBeGreaterThan(1000);
+  expect(view.lastOutageMs).toBeGreaterThan(0);
   expect(view.buttons.map(({ id }) => id)).toContain('restore-node1');
 
   await demo.act({ kind: 'standby', node: 'node2', isOn: true });
