@@ -73,8 +73,9 @@ export const controls: Readonly<Record<string, Control>> = {
   'kept-lock': {
     breaks: ['leftover'],
     async begin(host) {
-      const lock = '/run/heartbeat/postgresql-setup.lock';
-      const holder = `fs.rmSync('${lock}', { force: true }); net.createServer((one) => one.destroy()).listen('${lock}')`;
+      // The lock of the procedures would also stop the copying of files.
+      const lock = '/run/heartbeat/control.lock';
+      const holder = `net.createServer((one) => one.destroy()).listen('${lock}')`;
       await host.must(['systemd-run', node, '--eval', holder]);
     },
   },
