@@ -9,6 +9,7 @@
  * code is a minified string that is evaluated on first use, because V8 skips over a string much faster than over code.
  */
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { dirname, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Ajv } from 'ajv';
 import standaloneCode from 'ajv/dist/standalone/index.js';
@@ -40,10 +41,12 @@ export async function precompiledSchemasPlugin() {
   const prefixes = new Map();
   for (const [path, schemas] of schemasByModule) {
     const entries = schemas.map((schema) => [JSON.stringify(schema), validatorSource(schema, ajvOptions)]);
+    // An absolute path would make the names of the chunks, and so the `build-id`, depend on the checkout.
+    const compiler = `./${relative(dirname(path), compilerModule)}`;
     // The prefix has no line break, so that line numbers stay as they are in the source.
     prefixes.set(
       path,
-      `import { addPrecompiled } from ${JSON.stringify(compilerModule)}; addPrecompiled(${JSON.stringify(entries)});`,
+      `import { addPrecompiled } from ${JSON.stringify(compiler)}; addPrecompiled(${JSON.stringify(entries)});`,
     );
   }
   return {

@@ -1,7 +1,7 @@
 /** Checks what `npm pack` would publish. The test reads `dist`, so run `npm run build` first. */
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { generatedPages } from '../../../packaging/manual/generated.ts';
@@ -49,6 +49,12 @@ describe('the published package', () => {
   it('contains no source maps, tests or compiler caches', () => {
     expect(paths.filter((path) => /\.map$|^dist\/test\/|tsbuildinfo/.test(path))).toEqual([]);
   });
+});
+
+it('the build does not depend on the folder of the checkout, which would change its build-id', () => {
+  const files = globSync(join(root, 'dist/bin/*.{js,map}'));
+  expect(files).not.toEqual([]);
+  expect(files.filter((file) => readFileSync(file, 'utf8').includes(`"${join(root, 'src')}/`))).toEqual([]);
 });
 
 it('the build creates every program that a script in package.json starts', () => {
