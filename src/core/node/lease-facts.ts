@@ -8,12 +8,12 @@ import { deviceFitness } from './device-fitness.ts';
 import { skipsDeviceWait } from './fencing/device-wait.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { isKnownToRun, staysRunning } from './groups/maintenance.ts';
-import { isPeerUnresponsive } from './membership/unresponsive-peer.ts';
+import { hasWaitedForPeer, isPeerUnresponsive } from './membership/unresponsive-peer.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { isCutOff, servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';
 import { serviceFacts } from './service-facts.ts';
-import { type NodeState, stageOf, waitsUntilUs } from './state.ts';
+import { type NodeState, stageOf } from './state.ts';
 
 /** `hasPeerLeases` says whether the peer's release answers lease messages. */
 export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts {
@@ -33,7 +33,7 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     isPeerUnresponsive: isPeerUnresponsive(state),
     peerConfirmedOffBy: proof === 'witness' ? undefined : proof,
     hasSeenPeer: fencing.peerSeen || fencing.inherited !== undefined || peer.presence === 'left',
-    hasWaitedForPeer: state.nowUs >= waitsUntilUs(state),
+    hasWaitedForPeer: hasWaitedForPeer(state),
     waitsForAll: options.fencing?.waitForAll !== false,
     isLeaving: stageOf(state) === 'leaving' || stageOf(state) === 'left',
     serves: served.length,

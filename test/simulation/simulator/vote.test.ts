@@ -1,6 +1,7 @@
 /** Tests in the simulator that the vote ends up with a node that can serve, while the fault is still there. */
 import { describe, expect, it } from 'vitest';
 import { protectionOf } from '../../../src/core/node/status/protection.ts';
+import { waitOf } from '../../../src/core/node/status/waits.ts';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
 import type { Machine } from '../../../src/simulator/world/machine.ts';
 import { makeGroup, nodeNames, plainSetup } from '../../../src/simulator/world/setup.ts';
@@ -18,7 +19,7 @@ class Pair {
   readonly active: Machine;
   readonly #scene: CrmScene;
 
-  constructor(kind: 'etcd' | 'qnetd', mode: Mode, isIdleBanned = false) {
+  constructor(kind: 'etcd' | 'qnetd', mode: Mode, isIdleBanned = false, initdeadMs = 10_000) {
     const location = isIdleBanned ? 'node="node1" score="-INFINITY"' : 'node="node2" score="100"';
     const constraints = `<rsc_location id="l" rsc="all" ${location}/>`;
     this.#scene = { ...chain(2), constraints };
@@ -27,7 +28,7 @@ class Pair {
       seed: 1,
       setup: {
         ...plainSetup,
-        ...{ keepaliveMs: 1000, warntimeMs: 2000, deadtimeMs: 4000, initdeadMs: 10_000, guardianMarginMs: 500 },
+        ...{ keepaliveMs: 1000, warntimeMs: 2000, deadtimeMs: 4000, initdeadMs, guardianMarginMs: 500 },
         ...(mode === 'crm' ? { ...filesOf(this.#scene), crm: true } : { groups }),
         witness: { kind, hasWatchdog: true, latencyUs: [200, 2000], bootUs: [5_000_000, 5_000_000] },
       },
@@ -215,3 +216,18 @@ describe.each(modes)('etcd still names a former survivor in %s mode', (mode) => 
     expect(pair.pass(30).servers).toEqual(['node2']);
   });
 });
+
+describe.each(modes)(
+  'a survivor that boots does not wait for a peer that is up and cannot hear it, in %s mode',
+  (mode) => {
+    it.each([false, true])('whether or not the peer has rebooted too (%s)', (hasRebooted) => {
+      const pair = new Pair('etcd', mode, false, 120_000);
+      pair.heard(pair.idle).pass(12).stop(pair.active);
+      if (hasRebooted) pair.reboot(pair.idle);
+      const { node } = pair.pass(30).start(pair.active).pass(8).active.daemon!.engine;
+      expect(waitOf(node, node.groups[0]!)?.remedy).toBe('Wait. This node then takes over by itself');
+      expect(pair.pass(20).servers).toEqual(['node2']);
+      pair.expectReunion();
+    });
+  },
+);

@@ -4,6 +4,7 @@
  * it only if nothing enforces its lease (fencing/unenforced-peer.ts), because it returns behind the same fault.
  */
 import { usPerMs } from '../../base/types.ts';
+import { hasAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { isFencingSuspended } from '../fencing/maintenance.ts';
@@ -11,7 +12,7 @@ import { acceptsUnenforced } from '../fencing/witness.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
-import { type NodeState, stageOf } from '../state.ts';
+import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
 import { isLinkOneWay } from './one-way-link.ts';
 
 /** Returns whether the peer does not receive our packets, or has a new generation that this node cannot store. */
@@ -20,6 +21,14 @@ export function isPeerUnresponsive(state: NodeState): boolean {
   if (peer.presence !== 'up') return false;
   if (nowUs - peer.lastHeardUs > Math.max(peer.deadtimeMs, options.deadtimeMs) * usPerMs) return true;
   return isLinkOneWay(state) && !reportsUnexpectedGroup(state);
+}
+
+/** `initdead` is for a peer that may still be booting. It does not help with one that is up and receives nothing. */
+export function hasWaitedForPeer(state: NodeState): boolean {
+  const { nowUs, waitingSinceUs, options } = state;
+  if (nowUs >= waitsUntilUs(state) || isPeerUnresponsive(state)) return true;
+  // During the first deadtime, keepalives for this node's earlier incarnation are normal.
+  return hasAlarm(state, 'peer-does-not-hear-us') && nowUs >= waitingSinceUs + options.deadtimeMs * usPerMs;
 }
 
 function reportsUnexpectedGroup(state: NodeState): boolean {

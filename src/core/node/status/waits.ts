@@ -12,6 +12,7 @@ import { fencesUnheardPeer } from '../fencing/unheard-peer.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isUnmanaged } from '../groups/maintenance.ts';
 import { isLinkOneWay } from '../membership/one-way-link.ts';
+import { hasWaitedForPeer, isPeerUnresponsive } from '../membership/unresponsive-peer.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { isInStandby, isPeerInStandby } from '../standby-state.ts';
@@ -24,6 +25,8 @@ export interface Wait {
   readonly reason: string;
   readonly remedy: string;
 }
+
+const untilTakeover: string = 'Wait. This node then takes over by itself';
 
 export function waitOf(state: NodeState, group: GroupState): Wait | undefined {
   const { peer, crm } = state.options;
@@ -60,7 +63,7 @@ export function commandToManage(state: NodeState, group: GroupState): string | u
 function waitForPeer(state: NodeState): Wait | undefined {
   const { lease, fencing, options, peer } = state;
   if (peer.presence === 'up' && peer.notReceivingSinceUs !== undefined && needsProof(state) && !isStalePeerAlive(state))
-    return untilConfirmed(state, `${options.peer} does not hear this node`, 'Repair the links');
+    return waitForUnhearingPeer(state);
   if (isBehindOneWayLink(state) && !needsProof(state)) return waitBehindOneWayLink(state);
   if (peer.presence === 'up' || isStalePeerAlive(state)) return undefined;
   const isPeerExcluded = fencing.proof !== undefined || peer.presence === 'left' || isGuardianStoppingAll(state);
@@ -79,6 +82,16 @@ function waitForPeer(state: NodeState): Wait | undefined {
   if (!canAttempt(state) || fencing.lastFailure !== undefined)
     return untilConfirmed(state, `${options.peer} is lost and could not be fenced, so it may still be serving`);
   return untilConfirmed(state, `${options.peer} is lost, and has not been fenced yet`, 'Wait for the fencing');
+}
+
+/** `confirm-off` refuses a peer whose packets arrive, so the peer must first be powered off. */
+function waitForUnhearingPeer(state: NodeState): Wait {
+  const { lease, options } = state;
+  const { peer } = options;
+  const reason = `${peer} does not hear this node`;
+  if (lease !== undefined && waitForWitness(state, lease) === 'protection-alone-waiting' && isPeerUnresponsive(state))
+    return { reason: `${reason}, and its lease has not ended yet`, remedy: untilTakeover };
+  return untilConfirmed(state, reason, `Repair the links, or power ${peer} off`);
 }
 
 function isBehindOneWayLink(state: NodeState): boolean {
@@ -113,7 +126,7 @@ function waitForVote(state: NodeState, lease: LeaseView): Wait | undefined {
     case undefined:
       return undefined;
     case 'protection-alone-waiting':
-      return { reason: `the lease of ${peer} has not ended yet`, remedy: 'Wait. This node then takes over by itself' };
+      return { reason: `the lease of ${peer} has not ended yet`, remedy: untilTakeover };
     case 'protection-alone-unenforced':
       return untilConfirmed(state, `${peer} is not heard, and nothing shows that its resources have ended`);
     default: {
@@ -128,7 +141,7 @@ function waitForVote(state: NodeState, lease: LeaseView): Wait | undefined {
 
 /** Only a witness that remembers the last survivor decides for a node that has started alone. */
 function asksAfterInitdead(state: NodeState, lease: LeaseView): boolean {
-  const isWaiting = state.peer.presence === 'never' && state.nowUs < waitsUntilUs(state);
+  const isWaiting = state.peer.presence === 'never' && !hasWaitedForPeer(state);
   const canDecide = state.options.witness?.keepsState === true;
   return isWaiting && canDecide && waitForWitness(state, lease) === 'protection-alone-asking';
 }
