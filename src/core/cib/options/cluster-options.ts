@@ -154,7 +154,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
     default: 'false',
     status: 'informative',
     description:
-      'Whether the nodes use a watchdog, so that resources start without a fence device. If there is no such device, a commit that sets it is refused unless the node has a witness and a watchdog line.',
+      'Whether the nodes use a watchdog. With a fence device, it only records that fact. Without one, it lets resources start, and a commit that sets it is refused unless the node has a witness and a watchdog line.',
   },
   {
     name: 'cluster-delay',
