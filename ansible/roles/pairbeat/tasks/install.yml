@@ -34,7 +34,13 @@
 
     - name: Test the installation
       ansible.builtin.command:
-        argv: "{{ __pairbeat_install + ['--test' if __pairbeat_is_rpm else '--simulate'] + __pairbeat_uploads }}"
+        argv: "{{ __pairbeat_install + pairbeat_trial_options + __pairbeat_uploads }}"
+      vars:
+        # In check mode, nftables has not really been installed.
+        pairbeat_trial_options: >-
+          {{ ['--simulate'] if not __pairbeat_is_rpm
+             else ['--test', '--nodeps'] if ansible_check_mode and not pairbeat_nft.stat.exists
+             else ['--test'] }}
       when: pairbeat_packages | length > 0
       register: pairbeat_trial
       changed_when: pairbeat_trial.rc == 0 and (__pairbeat_is_rpm or pairbeat_trial.stdout is search('(?m)^(Inst|Conf) '))
