@@ -38,6 +38,7 @@ export interface Readable extends Side, Tree {
   /** Nothing was written to the path since its agreement. */
   readonly isSettled: boolean;
   readonly edits?: Edits | undefined;
+  readonly proposedEdits?: Edits | undefined;
   readonly refused?: Refusal | undefined;
 }
 
@@ -98,10 +99,10 @@ export function inspect(context: NodeContext, candidates: readonly string[] = []
         (own) => own && { id: own.id, earlier: own.earlier, drift: driftSince(own, path, tree, mark) },
       );
       const { stamp, refused } = agreed[path] ?? {};
-      const edits =
-        agreed[path] &&
-        editsBetween(agreed[path].entries, tree.entries, `${agreed[path].id} ${digestOfEntries(agreed[path].entries)}`);
-      paths[path] = { ...tree, node, since, proposed, isSettled: stamp === tree.stamp, edits, refused };
+      const [edits, proposedEdits] = [agreed[path], proposals[path]].map(
+        (own) => own && editsBetween(own.entries, tree.entries, `${own.id} ${digestOfEntries(own.entries)}`),
+      );
+      paths[path] = { ...tree, node, since, proposed, isSettled: stamp === tree.stamp, edits, proposedEdits, refused };
     } catch (error) {
       paths[path] = { problem: problemOf(node, error) };
     }

@@ -80,8 +80,15 @@ function mergedCopy(copy: Copy, rule: MergeRule): Copy | undefined {
   return digest === from.digest ? copy : { ...copy, merged };
 }
 
+/** A sender that was lost before it recorded an agreement counts its edits from its proposal, as the peer does. */
+const fromCommonBase = (side: Readable, peer: Readable): Readable =>
+  side.proposedEdits !== undefined && side.proposedEdits.base === peer.edits?.base
+    ? { ...side, since: side.proposed, edits: side.proposedEdits }
+    : side;
+
 /** Git's index comes from the host with more changes, because the other may only have refreshed its own. */
-function disjointCopy(path: string, [here, there]: Both<Readable>): Copy | undefined {
+function disjointCopy(path: string, [own, peer]: Both<Readable>): Copy | undefined {
+  const [here, there] = [fromCommonBase(own, peer), fromCommonBase(peer, own)];
   const drift = here.since?.drift ?? '';
   // The same commit may delete or empty files on both hosts.
   const isSameCommit =

@@ -336,6 +336,20 @@ describe('a copy to the serving host', () => {
     },
   );
 
+  it.each([2, 3, 4, 5])(
+    'is merged with an edit there if the sender was lost after %i messages before',
+    async (count) => {
+      hosts.write('node2', { 'site/key': 'key 2' });
+      hosts.answersLeft = count;
+      await hosts.sync();
+      hosts.answersLeft = Number.POSITIVE_INFINITY;
+      hosts.write('node1', { 'site/one': 'one' });
+      hosts.write('node2', { 'site/two': 'two' });
+      expect(await hosts.sync()).toEqual([]);
+      expectBoth({ ...first, 'site/key': 'key 2', 'site/one': 'one', 'site/two': 'two' });
+    },
+  );
+
   it('can be corrected if its receiver was lost as the sender of the copy before', async () => {
     changeState(hosts.context('node1'), ({ agreed }) => ({
       agreed: { [hosts.site]: { ...agreed[hosts.site]!, id: 'older', earlier: [] } },
