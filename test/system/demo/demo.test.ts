@@ -120,7 +120,11 @@ it('fails over, obeys an action of the page, and leaves nothing after kill -9', 
     view.answers.find(({ node }) => node === 'node2')!,
   ];
   expect(first.atMs - last.atMs).toBeGreaterThan(1000);
-  expect(view.lastOutageMs).toBeGreaterThan(0);
+  const lostAt = view.answers.findLastIndex(({ node }, at) => !node && view.answers[at + 1]?.node);
+  const [before, after] = [view.answers.slice(0, lostAt).findLast(({ node }) => node)!, view.answers[lostAt + 1]!].map(
+    ({ atMs, delayMs = 0 }) => atMs + delayMs,
+  );
+  expect(view.lastOutageMs).toBe(Math.max(0, Math.round(after! - before!)));
   expect(view.buttons.map(({ id }) => id)).toContain('restore-node1');
 
   await demo.act({ kind: 'standby', node: 'node2', isOn: true });
