@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { engineHost, holdDockerStrays, stopStrays } from '../readiness/containers/strays.ts';
+import { runProgram } from '../readiness/program.ts';
 
 const [runDir = '', engine, haDir = ''] = process.argv.slice(2);
 if (!runDir.startsWith('/')) {
@@ -14,4 +15,12 @@ const report = ({ message }: Error): void => void process.stderr.write(`${messag
 // The timeout of the cluster's stop ends the attempts.
 if (engine === undefined) while (!(await stopStrays(host).catch(report))) await delay(1000);
 else if (existsSync(join(haDir, 'ha.cf')))
-  await (engine === 'docker' ? holdDockerStrays(host) : stopStrays(host, { engines: [engine] }));
+  await (engine === 'docker' ? holdDockerStrays(host).catch(cancelDocker) : stopStrays(host, { engines: [engine] }));
+
+/** The drop-in ignores this program's exit code, so that Docker still starts after Pairbeat was deleted. */
+async function cancelDocker({ message }: Error): Promise<void> {
+  process.stderr.write(
+    `Docker is not started, because Pairbeat could not keep it from starting containers that may run on the peer: ${message}. Fix that, and start Docker again.\n`,
+  );
+  await runProgram('systemctl', ['stop', 'docker.service']);
+}

@@ -230,6 +230,19 @@ function ownUnitsStoryOn(site: Site): Story {
       await runs(node2);
       assert.equal(await starts(), before);
     },
+    'Docker does not start if its containers cannot be held': async () => {
+      const folder = '/var/lib/docker/containers';
+      await blog(node2, 'up', '--detach');
+      await systemctl(node2, 'stop', 'docker.socket', 'docker.service');
+      await node2.must(['mount', '--bind', '--read-only', folder, folder]);
+      await node2.run(['systemctl', 'start', 'docker']);
+      const log = await node2.must(['journalctl', '--unit=docker', '--lines=8', '--output=cat']);
+      assert.match(log, /Docker is not started.*EROFS/);
+      assert.doesNotMatch(log.split('Docker is not started')[1]!, /Starting up/);
+      await node2.must(['umount', folder]);
+      await systemctl(node2, 'start', 'docker');
+      await runs(node2);
+    },
     'after remove, Docker starts the containers only on the host that keeps them': async () => {
       await isProtected(node1);
       for (const name of Object.keys(ownUnits).toReversed()) await pairbeat(node1, 'remove', name, '--yes');
