@@ -34,6 +34,7 @@ export class Actions {
   hasHiddenFault: boolean = false;
   /** Whether a fault lasts that takes a host out of contact. A host that is only unwell can be fenced. */
   hasAbsentHost: boolean = false;
+  hasCutLinks: boolean = false;
   /** The time by which the pair should have noticed every fault. */
   noticedMs: number = 0;
   readonly #repairs: (() => unknown)[] = [];
@@ -72,7 +73,7 @@ export class Actions {
   }
 
   async #strike(
-    { begin, repair, strikes, isHidden, noticeS }: Fault,
+    { begin, repair, strikes, isHidden, cutsLinks, noticeS }: Fault,
     { card, endsAfterMs }: Action,
     host: AnyHost,
   ): Promise<void> {
@@ -86,6 +87,7 @@ export class Actions {
     if (endsAfterMs === undefined) {
       for (const each of hosts) this.disabled.add(each);
       this.hasAbsentHost ||= hosts.length > 0 && noticeS === undefined;
+      this.hasCutLinks ||= cutsLinks === true;
       return void this.#repairs.push(() => repair(host, this.#pair));
     }
     await sleep(endsAfterMs);

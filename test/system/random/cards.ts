@@ -33,6 +33,8 @@ export interface Fault<S extends AnySite = AnySite> extends Traits {
   readonly isOfDisk?: true;
   /** The pair cannot know of it on a host that does not serve, so it says nothing about PROTECTED. */
   readonly isHidden?: true;
+  /** The nodes cannot meet while it lasts, although both hosts are well. */
+  readonly cutsLinks?: true;
   /** The hosts that it affects. While it lasts, they need not be able to serve. */
   readonly strikes?: 'host' | 'both';
   /** The time in which the pair should notice it. The judge adds that to the bound, and lets the fault last as long. */
@@ -150,12 +152,14 @@ const faults: Readonly<Record<string, Fault>> = {
     fits: isProtected,
     begin: (_, { site }) => site.network.block(),
     repair: (_, { site }) => site.network.unblock(),
+    cutsLinks: true,
     forces: 2,
   },
   'one-way-loss': {
     fits: isProtected,
     begin: (host, { site }) => site.network.dropTowards(host),
     repair: (_, { site }) => site.network.dropTowards(undefined),
+    cutsLinks: true,
     forces: 2,
   },
   isolation: {

@@ -199,8 +199,13 @@ export class Judge {
       if (services.some((name) => this.#observer.failingSinceMs.has(name))) failedMs = performance.now();
       return performance.now() > failedMs + steadyMs;
     };
+    // Only etcd can tell a node that boots behind cut links that its peer has no newer data.
+    const bootAlone =
+      this.#actions.hasCutLinks &&
+      this.#pair.plan.protection !== 'etcd' &&
+      [cards['blackout']!, cards['second-blackout']!].some((card) => this.#actions.cards.includes(card));
     // A host that has had a fault of its own may lack the right to serve without its peer.
-    const mayWait = (struck.size === 2 && this.#actions.hasAbsentHost) || this.#actions.mayWait;
+    const mayWait = (struck.size === 2 && this.#actions.hasAbsentHost) || bootAlone || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.
     const isTakeoverSlow = this.#actions.hasAbsentHost && this.#actions.cards.includes(cards['restart-in-place']!);
     const delayMs = isTakeoverSlow ? restartGraceMs * (this.#pair.witness ? 2 : 1) : 0;
