@@ -78,10 +78,7 @@ function storyOn(site: Site): Story {
         await docker(host, 'compose', '--project-directory', '/srv/wiki', 'up', '--detach', '--pull=never');
       });
       await initPair(site, '--service', file);
-      await addStrip(site);
-      await node1.must(['truncate', '--size=0', '/mnt/shared/writers']);
-      await until('the writer writes', () => readFileSync(join(site.shared, 'writers')).length > 0);
-      await servesAlone(node1, ['node1']);
+      await isServed(url);
       assert.match(await pairbeat(node1, 'request'), /compose-wiki.*:8080/);
       assert.equal(node1.read(file), files[file]);
     },
@@ -89,7 +86,11 @@ function storyOn(site: Site): Story {
       const folder = '/var/lib/docker/volumes/wiki_pages/_data';
       await until('the volume is named', async () => (await statusOn(node2)).includes(`keeps data in ${folder},`));
       await pairbeat(node1, 'readiness', 'accept', '--always', folder);
+      await addStrip(site);
       await until('the finding has ended', async () => (await statusOn(node2)).startsWith('PROTECTED'));
+      await node1.must(['truncate', '--size=0', '/mnt/shared/writers']);
+      await until('the writer writes', () => readFileSync(join(site.shared, 'writers')).length > 0);
+      await servesAlone(node1, ['node1']);
     },
     'a restart of the engine starts nothing on the passive host': async () => {
       await systemctl(node2, 'restart', 'docker');
