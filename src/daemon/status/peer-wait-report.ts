@@ -8,6 +8,7 @@ import { fencePhaseOf } from '../../core/node/fencing/fencing-state.ts';
 import { isFencingSuspended } from '../../core/node/fencing/maintenance.ts';
 import { hasEnabledDevices } from '../../core/node/fencing/policy.ts';
 import { fencesUnheardPeer } from '../../core/node/fencing/unheard-peer.ts';
+import { hasWaitedForPeer } from '../../core/node/membership/unresponsive-peer.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../../core/node/state.ts';
 import { describeLine } from '../../messages/catalogue.ts';
 import type { PeerWaitReport, StatusReport } from '../../protocol/status.ts';
@@ -23,7 +24,7 @@ export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<Statu
   // `waitsUntilUs` is the end of the time that the peer is given to appear. After it, the takeover or the fencing is
   // due and the section disappears.
   const remainingMs = Math.round((waitsUntilUs(node) - nowUs) / usPerMs);
-  if (hasTimeout && remainingMs <= 0) return {};
+  if ((hasTimeout && remainingMs <= 0) || (step === 'witness' && hasWaitedForPeer(node))) return {};
   const waitedMs = Math.round((nowUs - node.waitingSinceUs) / usPerMs);
   const fields = {
     peer: node.options.peer,

@@ -4,7 +4,6 @@
  * it only if nothing enforces its lease (fencing/unenforced-peer.ts), because it returns behind the same fault.
  */
 import { usPerMs } from '../../base/types.ts';
-import { hasAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { isFencingSuspended } from '../fencing/maintenance.ts';
@@ -25,10 +24,10 @@ export function isPeerUnresponsive(state: NodeState): boolean {
 
 /** `initdead` is for a peer that may still be booting. It does not help with one that is up and receives nothing. */
 export function hasWaitedForPeer(state: NodeState): boolean {
-  const { nowUs, waitingSinceUs, options } = state;
+  const { nowUs, waitingSinceUs, options, alarms } = state;
   if (nowUs >= waitsUntilUs(state) || isPeerUnresponsive(state)) return true;
-  // During the first deadtime, keepalives for this node's earlier incarnation are normal.
-  return hasAlarm(state, 'peer-does-not-hear-us') && nowUs >= waitingSinceUs + options.deadtimeMs * usPerMs;
+  // During the first deadtime, keepalives for this node's earlier incarnation are normal. Each one renews the alarm.
+  return (alarms.get('peer-does-not-hear-us')?.sinceUs ?? 0) >= waitingSinceUs + options.deadtimeMs * usPerMs;
 }
 
 function reportsUnexpectedGroup(state: NodeState): boolean {

@@ -89,7 +89,10 @@ function waitForUnhearingPeer(state: NodeState): Wait {
   const { lease, options } = state;
   const { peer } = options;
   const reason = `${peer} does not hear this node`;
-  if (lease !== undefined && waitForWitness(state, lease) === 'protection-alone-waiting' && isPeerUnresponsive(state))
+  const isEnforced = lease?.ability === 'watchdog' || lease?.ability === 'lifetime';
+  const isWaiting =
+    lease?.hasVote === true && (isEnforced || waitForWitness(state, lease) === 'protection-alone-waiting');
+  if (isWaiting && isPeerUnresponsive(state))
     return { reason: `${reason}, and its lease has not ended yet`, remedy: untilTakeover };
   return untilConfirmed(state, reason, `Repair the links, or power ${peer} off`);
 }

@@ -71,8 +71,8 @@ function noteIgnoredPacket(context: StepContext, peer: TransportPeer, packet: Ve
 
 /**
  * Tells the node machine about a status that does not acknowledge our current generation, which usually means a one-way
- * link. A node that still waits for first contact then waits longer before it starts resources. Each sequence number
- * counts once, so a replay can delay this node only for its own length.
+ * link. A node that still waits for first contact then waits longer before it starts resources, or asks its witness
+ * sooner. Each sequence number counts once, so a replay can delay this node only for its own length.
  */
 function noteOneWayStatus(context: StepContext, peer: TransportPeer, { generation, sequence }: VerifiedPacket): void {
   const { state } = context;

@@ -1,6 +1,7 @@
 /** When a peer whose packets still arrive counts as unresponsive, and when it counts as lost. */
 import { expect, it } from 'vitest';
 import {
+  hasWaitedForPeer,
   isPeerUnresponsive,
   lossOfUnresponsivePeer,
 } from '../../../../../src/core/node/membership/unresponsive-peer.ts';
@@ -55,4 +56,15 @@ it.each<[boolean, string, Change[]]>([
 ])('such a peer is lost (%s) if %s', (isLost, _why, changes) => {
   const state = nodeWith(heard(300_001), leased({ peerEndedBy: 'watchdog' }), ...changes);
   expect(lossOfUnresponsivePeer(state)?.type).toBe(isLost ? 'peerSilent' : undefined);
+});
+
+it.each([
+  [false, 'only during the first deadtime', 299_999],
+  [true, 'also after it', 300_000],
+])('the wait for the peer is over (%s) if keepalives for an earlier incarnation arrive %s', (isOver, _why, afterUs) => {
+  const waitingSinceUs = nowUs - 400_000;
+  const state = nodeWith({ peer: { presence: 'never' }, state: { waitingSinceUs, waitMs: 30_000 } });
+  const problem = { code: 'peer-does-not-hear-us', fields: {} };
+  state.alarms.set(problem.code, { problem, sinceUs: waitingSinceUs + afterUs });
+  expect(hasWaitedForPeer(state)).toBe(isOver);
 });
