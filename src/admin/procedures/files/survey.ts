@@ -87,8 +87,7 @@ const fromCommonBase = (side: Readable, peer: Readable): Readable =>
     : side;
 
 /** Git's index comes from the host with more changes, because the other may only have refreshed its own. */
-function disjointCopy(path: string, [own, peer]: Both<Readable>): Copy | undefined {
-  const [here, there] = [fromCommonBase(own, peer), fromCommonBase(peer, own)];
+function disjointCopy(path: string, [here, there]: Both<Readable>): Copy | undefined {
   const drift = here.since?.drift ?? '';
   // The same commit may delete or empty files on both hosts.
   const isSameCommit =
@@ -102,14 +101,15 @@ function disjointCopy(path: string, [own, peer]: Both<Readable>): Copy | undefin
 function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefined): PathState {
   const found = sidesOf(both, path);
   if (!found.ok) return { kind: 'held', path, problem: found.problem };
-  const sides = found.value;
+  const [own, other] = found.value;
+  const sides: Both<Readable> = [fromCommonBase(own, other), fromCommonBase(other, own)];
   const held = (code: string, fields: Problem['fields'] = {}): PathState => ({
     kind: 'held',
     path,
     sides,
     problem: { code, fields: { path, ...fields } },
   });
-  const direction = directionOf(...sides);
+  const direction = directionOf(own, other);
   if (direction.kind === 'equal') return { kind: 'equal', path, sides };
   if (choice !== undefined) {
     const copy = copyFrom(path, sides, choice.from);

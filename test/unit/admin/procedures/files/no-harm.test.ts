@@ -350,6 +350,20 @@ describe('a copy to the serving host', () => {
     },
   );
 
+  it.each([2, 3, 4, 5])(
+    'keeps a new file in spite of a choice if the sender was lost after %i messages',
+    async (count) => {
+      hosts.write('node2', { 'site/key': 'key 2' });
+      hosts.answersLeft = count;
+      await hosts.sync();
+      hosts.answersLeft = Number.POSITIVE_INFINITY;
+      hosts.write('node1', { 'site/key': 'key 3', 'site/one': 'one' });
+      hosts.write('node2', { 'site/key': 'key 4' });
+      await keep('node2');
+      expectBoth({ ...first, 'site/key': 'key 4', 'site/one': 'one' });
+    },
+  );
+
   it('can be corrected if its receiver was lost as the sender of the copy before', async () => {
     changeState(hosts.context('node1'), ({ agreed }) => ({
       agreed: { [hosts.site]: { ...agreed[hosts.site]!, id: 'older', earlier: [] } },
