@@ -22,5 +22,6 @@ async function cancelDocker({ message }: Error): Promise<void> {
   process.stderr.write(
     `Docker is not started, because Pairbeat could not keep it from starting containers that may run on the peer: ${message}. Fix that, and start Docker again.\n`,
   );
-  await runProgram('systemctl', ['stop', 'docker.service']);
+  // Docker waits for this process, which systemd ends when the stop begins.
+  for (;;) await Promise.all([runProgram('systemctl', ['stop', 'docker.service']), delay(1000)]);
 }

@@ -103,7 +103,7 @@ export async function holdDockerStrays(host: EngineHost): Promise<void> {
     const stored = storedContainer(textOf(file), textOf(join(dirname(file), 'hostconfig.json')));
     return stored === undefined ? [] : { ...stored, file };
   });
-  for (const one of all.filter(ownedBy(refused, all))) {
+  for (const one of all.filter(ownedBy(refused, all)).filter(({ policy }) => policy !== 'no')) {
     const at = readFileSync(one.file).indexOf('"HasBeenStartedBefore":true');
     // Docker ignores a key that it does not know, and this change also works on a full disk.
     if (at >= 0 && !ownedBy(allowed, all)(one)) setByteDurably(one.file, at + 1, '_'.charCodeAt(0));

@@ -7,7 +7,7 @@ import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { propertiesOf, put } from '../units/fixture.ts';
 
 /** Each host has all these containers, and the cluster manages one unit. `~` stands for the host's folder. */
-function hostWith(lines: readonly string[], dockerState = 'active') {
+function hostWith(lines: readonly string[], dockerState = 'active', policy = 'always') {
   const root = temporaryDirectory();
   const inProject = (project: string, service: string, file: string, needs = '') => ({
     'com.docker.compose.project': project,
@@ -31,7 +31,7 @@ function hostWith(lines: readonly string[], dockerState = 'active') {
     Name: `/${name}`,
     State: { Status: 'running' },
     Config: { Image: name === 'shop2' ? 'other:1' : 'shop:1', Labels },
-    HostConfig: { RestartPolicy: { Name: 'always' } },
+    HostConfig: { RestartPolicy: { Name: policy } },
   }));
   put(join(root, 'wiki/compose.yaml'), 'services:\n  web: {}\n  db: {}\n  mail: {}\n');
   put(join(root, 'site/compose.yaml'), 'name: blog\nservices:\n  web: {}\n');
@@ -114,6 +114,10 @@ describe('on a host where the cluster does not run the unit', () => {
     const { host, held } = hostWith(lines);
     expect([...new Set(await stopStrays(host))].sort()).toEqual(names);
     expect((await held()).sort()).toEqual(names);
+  });
+
+  it('a container that Docker never starts needs no write, which could fail and keep Docker down', async () => {
+    expect(await hostWith([start('/usr/bin/docker start shop')], 'active', 'no').held()).toEqual([]);
   });
 
   it('a project on a volume is known without its files', async () => {
