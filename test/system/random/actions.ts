@@ -66,6 +66,7 @@ export class Actions {
     await Promise.all(this.#repairs.splice(0).map(async (repair) => repair()));
     this.disabled.clear();
     this.hasAbsentHost = false;
+    this.hasCutLinks = false;
   }
 
   #notice(seconds: number = 0): void {
