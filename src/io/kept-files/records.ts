@@ -99,6 +99,8 @@ export const stateFile = (folders: Pick<Folders, 'stateDir'>): string => join(ke
 export const journalFile = (folders: Pick<Folders, 'stateDir'>): string => join(keptFolder(folders), 'undo.json');
 export const volatileFolder = ({ runDir }: Folders): string => join(runDir, 'files');
 export const troubleFile = (folders: Folders): string => join(volatileFolder(folders), 'trouble.json');
+/** This copy counts from a boot until the next attempt. The other one can also be written on a full disk. */
+export const lastingTroubleFile = (folders: Folders): string => join(keptFolder(folders), 'trouble.json');
 
 const texts = { type: 'array', items: { type: 'string' } } as const;
 export const parseSettings: JsonParser<{ readonly sets: PathSet[] }> = jsonParser({
@@ -152,7 +154,8 @@ export const readState = (folders: Pick<Folders, 'stateDir'>): KeptState =>
 export const readJournal = (folders: Pick<Folders, 'stateDir'>): Journal | undefined =>
   read(journalFile(folders), parseJournal);
 
-export const readTroubles = (folders: Folders): Trouble[] => read(troubleFile(folders), parseTroubles) ?? [];
+export const readTroubles = (folders: Folders): Trouble[] =>
+  read(troubleFile(folders), parseTroubles) ?? read(lastingTroubleFile(folders), parseTroubles) ?? [];
 
 /** One node decides about all copies, so that two of them never cross. */
 export const deciderOf = (nodes: readonly string[]): string => nodes.toSorted()[0]!;

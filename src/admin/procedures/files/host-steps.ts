@@ -1,4 +1,5 @@
 /** The work on the kept paths of one host. `parcels.ts` carries the inputs and answers, which may be large. */
+import { existsSync } from 'node:fs';
 import { type Result, success } from '../../../core/base/result.ts';
 import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { type Contents, digestOfEntries, readTree, type Tree } from '../../../io/kept-files/read-tree.ts';
@@ -88,8 +89,22 @@ function configure(context: NodeContext, sets: readonly records.PathSet[]): void
   }));
   if (paths.length === 0) removeDurably(records.settingsFile(context));
   else replaceDurably(records.settingsFile(context), `${JSON.stringify({ sets }, undefined, 2)}\n`, 0o600);
-  removeDurably(records.troubleFile(context));
+  for (const file of [records.lastingTroubleFile(context), records.troubleFile(context)]) removeDurably(file);
   updateBootUnit(context);
+}
+
+function recordTroubles(context: NodeContext, troubles: readonly records.Trouble[]): void {
+  makeDirectoryDurably(records.volatileFolder(context), 0o700);
+  replaceDurably(records.troubleFile(context), JSON.stringify(troubles), 0o600);
+  // The uptime in `rejected` has no meaning after a boot.
+  const lasting = troubles.filter(({ nodes }) => nodes.length > 0).map((one) => ({ ...one, rejected: undefined }));
+  const file = records.lastingTroubleFile(context);
+  try {
+    if (lasting.length > 0) replaceDurably(file, JSON.stringify(lasting), 0o600);
+    else if (existsSync(file)) removeDurably(file);
+  } catch {
+    // A full or failed disk is itself among the troubles.
+  }
 }
 
 /** The new proposal may never become an agreement, so a recorded one must not be lost with it. */
@@ -203,10 +218,7 @@ export const hostSteps: StepTable<HostSteps> = {
       agree: locked(({ agreed }) => changeState(context, (state) => withAgreed(state, agreed))),
       propose: locked(({ agreed }) => propose(context, agreed)),
       reload: step(({ isBackground }) => reloadAndWatch(context, isBackground)),
-      report: step(({ troubles }) => {
-        makeDirectoryDurably(records.volatileFolder(context), 0o700);
-        replaceDurably(records.troubleFile(context), JSON.stringify(troubles), 0o600);
-      }),
+      report: step(({ troubles }) => recordTroubles(context, troubles)),
       readVersion: step((version) => readVersionTrees(context, version, new Map())),
       revert: locked(({ as, ...version }) => revert(context, version, as)),
     };

@@ -19,7 +19,7 @@ import { byName, changesBetween, keptLimits } from '../../../../../src/core/kept
 import { refusalOf } from '../../../../../src/core/kept-files/refusals.ts';
 import { setMark } from '../../../../../src/io/kept-files/marks.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
-import { readSets, readTroubles, troubleFile } from '../../../../../src/io/kept-files/records.ts';
+import { readSets, readTroubles, troubleFile, volatileFolder } from '../../../../../src/io/kept-files/records.ts';
 import { TreeWriter } from '../../../../../src/io/kept-files/write-tree.ts';
 import { describeLine, describe as describeProblem, templateOf } from '../../../../../src/messages/catalogue.ts';
 import type { CheckContext, CheckResult } from '../../../../../src/readiness/check.ts';
@@ -611,6 +611,18 @@ describe('the readiness check', () => {
     expect((await check('node1', { fromPeer: '', memory: `inputs 0 ${uptime() - 45}` })).findings).toMatchObject([
       { text: expect.stringContaining('node2 refuses') },
     ]);
+  });
+
+  it('reports a held path at once after a boot, until a copy succeeds', async () => {
+    await hosts.add();
+    const boot = () => fs.rmSync(volatileFolder(hosts.context('node2')), { recursive: true });
+    shell('node2', 'rm -r site');
+    await hosts.sync();
+    boot();
+    expect((await check('node2')).findings).toMatchObject([{ text: expect.stringContaining('files keep node1') }]);
+    await keep('node1');
+    boot();
+    expect((await check('node2')).findings).toEqual([]);
   });
 
   it('reports a full disk once, and copies again as soon as it has room', async () => {
