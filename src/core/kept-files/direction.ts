@@ -4,6 +4,7 @@
  */
 import { byName, type Change, changesBetween, type DatedEntry, filesIn, identityOf, parentOf } from './entries.ts';
 import { isCutOff, isWiped } from './losses.ts';
+import type { Edits } from './merge.ts';
 
 /** The conditions of a host in which no change counts as an edit, the most serious first. */
 export const marks = ['full', 'sick', 'patched'] as const;
@@ -36,6 +37,8 @@ export interface Side {
   readonly since: Since | undefined;
   /** One host records an agreement as a proposal first, so that a power cut between the two records leaves neither behind. */
   readonly proposed?: Since | undefined;
+  readonly edits?: Edits | undefined;
+  readonly proposedEdits?: Edits | undefined;
 }
 
 export type Direction =
@@ -87,10 +90,10 @@ export function driftOf(agreed: Agreement, present: readonly DatedEntry[], bootM
 }
 
 /** A proposal counts as an agreement once the peer has recorded it. */
-function withProposal(side: Side, { since }: Side): Side {
+export function withProposal<Own extends Side>(side: Own, { since }: Side): Own {
   const id = side.proposed?.id;
   return id !== undefined && (since?.id === id || since?.earlier.includes(id))
-    ? { ...side, since: side.proposed }
+    ? { ...side, since: side.proposed, edits: side.proposedEdits }
     : side;
 }
 

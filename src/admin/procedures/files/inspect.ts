@@ -11,7 +11,7 @@ import {
   type Mark,
   type Side,
 } from '../../../core/kept-files/direction.ts';
-import { type Edits, editsBetween } from '../../../core/kept-files/merge.ts';
+import { editsBetween } from '../../../core/kept-files/merge.ts';
 import { pathsBeyondLimits, type SizedPath } from '../../../core/kept-files/shares.ts';
 import { orElse } from '../../../io/health/kernel-files.ts';
 import { clearMark, readMarks } from '../../../io/kept-files/marks.ts';
@@ -37,8 +37,6 @@ import { changeState, withWholeFiles } from './store.ts';
 export interface Readable extends Side, Tree {
   /** Nothing was written to the path since its agreement. */
   readonly isSettled: boolean;
-  readonly edits?: Edits | undefined;
-  readonly proposedEdits?: Edits | undefined;
   readonly refused?: Refusal | undefined;
 }
 

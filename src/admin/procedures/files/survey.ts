@@ -2,7 +2,7 @@
 
 import { escapeLine } from '../../../core/base/control-characters.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
-import { directionOf } from '../../../core/kept-files/direction.ts';
+import { directionOf, withProposal } from '../../../core/kept-files/direction.ts';
 import { type Change, changesBetween, type Entry, filesIn, parentOf } from '../../../core/kept-files/entries.ts';
 import { isInGit } from '../../../core/kept-files/losses.ts';
 import { type MergeRule, merge } from '../../../core/kept-files/merge.ts';
@@ -80,12 +80,6 @@ function mergedCopy(copy: Copy, rule: MergeRule): Copy | undefined {
   return digest === from.digest ? copy : { ...copy, merged };
 }
 
-/** A sender that was lost before it recorded an agreement counts its edits from its proposal, as the peer does. */
-const fromCommonBase = (side: Readable, peer: Readable): Readable =>
-  side.proposedEdits !== undefined && side.proposedEdits.base === peer.edits?.base
-    ? { ...side, since: side.proposed, edits: side.proposedEdits }
-    : side;
-
 /** Git's index comes from the host with more changes, because the other may only have refreshed its own. */
 function disjointCopy(path: string, [here, there]: Both<Readable>): Copy | undefined {
   const drift = here.since?.drift ?? '';
@@ -102,7 +96,7 @@ function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefine
   const found = sidesOf(both, path);
   if (!found.ok) return { kind: 'held', path, problem: found.problem };
   const [own, other] = found.value;
-  const sides: Both<Readable> = [fromCommonBase(own, other), fromCommonBase(other, own)];
+  const sides: Both<Readable> = [withProposal(own, other), withProposal(other, own)];
   const held = (code: string, fields: Problem['fields'] = {}): PathState => ({
     kind: 'held',
     path,
