@@ -231,17 +231,17 @@ function ownUnitsStoryOn(site: Site): Story {
       await runs(node2);
       assert.equal(await starts(), before);
     },
-    'Docker does not start if its containers cannot be held': async () => {
+    'Docker starts only when its containers can be held, and then by itself': async () => {
       const folder = '/var/lib/docker/containers';
       await blog(node2, 'up', '--detach');
       await systemctl(node2, 'stop', 'docker.socket', 'docker.service');
       await node2.must(['mount', '--bind', '--read-only', folder, folder]);
       await node2.run(['systemctl', 'start', 'docker']);
       const log = await node2.must(['journalctl', '--unit=docker', '--lines=8', '--output=cat']);
-      assert.match(log, /Docker is not started.*EROFS/);
-      assert.doesNotMatch(log.split('Docker is not started')[1]!, /Starting up/);
+      assert.match(log, /docker.service is not started.*EROFS/);
+      assert.doesNotMatch(log.split('docker.service is not started')[1]!, /Starting up/);
       await node2.must(['umount', folder]);
-      await systemctl(node2, 'start', 'docker');
+      await until('Docker runs', async () => (await node2.run(['systemctl', 'is-active', 'docker'])).code === 0);
       await runs(node2);
     },
     'after remove, Docker starts the containers only on the host that keeps them': async () => {
