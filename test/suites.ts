@@ -162,6 +162,19 @@ export const suites: readonly Suite[] = [
     load: 'computes',
   },
   {
+    name: 'random',
+    purpose: 'Pairs with random features on whole hosts, under overlapping faults and commands',
+    tier: 'ci',
+    program: program('system/random/main.ts'),
+    args: {
+      ci: ['--seed', '7', '--rounds', '3'],
+      gate: ['--seed', '186', '--seeds', '6', '--rounds', '6'],
+      rotation: ['--seed', '10', '--seeds', '12', '--rounds', '10'],
+    },
+    needs: ['hosts', 'kernels', 'witnesses', 'compiler'],
+    load: 'waits',
+  },
+  {
     name: 'deb',
     purpose: 'The installation, upgrade and removal of the package',
     tier: 'gate',
@@ -210,19 +223,6 @@ export const suites: readonly Suite[] = [
     program: resumable('system/web/run.ts'),
     args: { ci: ['--short'] },
     needs: ['namespaces', 'chromium'],
-    load: 'waits',
-  },
-  {
-    name: 'random',
-    purpose: 'Pairs with random features on whole hosts, under overlapping faults and commands',
-    tier: 'ci',
-    program: program('system/random/main.ts'),
-    args: {
-      ci: ['--seed', '7', '--rounds', '3'],
-      gate: ['--seed', '186', '--seeds', '6', '--rounds', '6'],
-      rotation: ['--seed', '10', '--seeds', '12', '--rounds', '10'],
-    },
-    needs: ['hosts', 'kernels', 'witnesses', 'compiler'],
     load: 'waits',
   },
   {
