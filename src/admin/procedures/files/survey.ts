@@ -104,7 +104,8 @@ function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefine
     problem: { code, fields: { path, ...fields } },
   });
   const direction = directionOf(own, other);
-  if (direction.kind === 'equal') return { kind: 'equal', path, sides };
+  // A proposal must still become the agreement of its host.
+  if (direction.kind === 'equal') return { kind: 'equal', path, sides: found.value };
   if (choice !== undefined) {
     const copy = copyFrom(path, sides, choice.from);
     if (copy.from.digest !== choice.sends || copy.to.digest !== choice.replaces)

@@ -19,7 +19,13 @@ import { byName, changesBetween, keptLimits } from '../../../../../src/core/kept
 import { refusalOf } from '../../../../../src/core/kept-files/refusals.ts';
 import { setMark } from '../../../../../src/io/kept-files/marks.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
-import { readSets, readTroubles, troubleFile, volatileFolder } from '../../../../../src/io/kept-files/records.ts';
+import {
+  readSets,
+  readState,
+  readTroubles,
+  troubleFile,
+  volatileFolder,
+} from '../../../../../src/io/kept-files/records.ts';
 import { TreeWriter } from '../../../../../src/io/kept-files/write-tree.ts';
 import { describeLine, describe as describeProblem, templateOf } from '../../../../../src/messages/catalogue.ts';
 import type { CheckContext, CheckResult } from '../../../../../src/readiness/check.ts';
@@ -222,6 +228,16 @@ describe('the copying in the background', () => {
       expect(await hosts.sync()).toEqual([]);
       expect(hosts.read('node1')).toEqual(hosts.read('node2'));
     }
+  });
+
+  it.each([1, 2, 3, 4, 5])('completes an agreement if the peer was lost after %i messages', async (messages) => {
+    shell('node1', 'touch site/key');
+    hosts.answersLeft = messages;
+    await hosts.sync();
+    hosts.answersLeft = Number.POSITIVE_INFINITY;
+    await hosts.sync();
+    const agreedOn = (node: Node) => readState(hosts.context(node)).agreed[hosts.site]!.id;
+    expect(agreedOn('node2')).toBe(agreedOn('node1'));
   });
 
   it('ignores swap files, lock files and FIFOs', async () => {
