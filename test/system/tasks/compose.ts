@@ -240,6 +240,8 @@ function ownUnitsStoryOn(site: Site): Story {
       const log = await node2.must(['journalctl', '--unit=docker', '--lines=8', '--output=cat']);
       assert.match(log, /docker.service is not started.*EROFS/);
       assert.doesNotMatch(log.split('docker.service is not started')[1]!, /Starting up/);
+      // These attempts use up the unit's start limit.
+      for (let count = 0; count < 3; count++) await node2.run(['systemctl', 'start', 'docker']);
       await node2.must(['umount', folder]);
       await until('Docker runs', async () => (await node2.run(['systemctl', 'is-active', 'docker'])).code === 0);
       await runs(node2);

@@ -88,7 +88,7 @@ export function containerFiles(
     const text = `# Written by Pairbeat. The containers of these units start only on the node where the cluster runs them.
 [Service]
 ${own.map(({ unit, markers }) => `X-Unit=${unit} ${markers.join(' ')}\n`).join('')}ExecStartPre=${command}
-${engine === 'podman' ? `ExecStartPost=${command}\n` : ''}`;
+${engine === 'podman' ? `ExecStartPost=${command} started\n` : ''}`;
     return own.length === 0 ? [] : [[dropInPath(unitDir, starter, containerDropIn), text]];
   });
 }
