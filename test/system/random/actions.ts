@@ -35,6 +35,9 @@ export class Actions {
   /** Whether a fault lasts that takes a host out of contact. A host that is only unwell can be fenced. */
   hasAbsentHost: boolean = false;
   hasCutLinks: boolean = false;
+  bothBootedMs: number = 0;
+  /** A host that served everything without its peer when a command stopped it, and so has the current data. */
+  survivor: AnyHost | undefined;
   /** The time by which the pair should have noticed every fault. */
   noticedMs: number = 0;
   readonly #repairs: (() => unknown)[] = [];
@@ -74,7 +77,7 @@ export class Actions {
   }
 
   async #strike(
-    { begin, repair, strikes, isHidden, cutsLinks, noticeS }: Fault,
+    { begin, repair, strikes, isHidden, cutsLinks, bootsBoth, noticeS }: Fault,
     { card, endsAfterMs }: Action,
     host: AnyHost,
   ): Promise<void> {
@@ -83,6 +86,7 @@ export class Actions {
     for (const each of hosts) this.struck.add(each);
     this.hasHiddenFault ||= isHidden === true && !(await serves(host));
     await begin(host, this.#pair);
+    if (bootsBoth) this.bothBootedMs = performance.now();
     this.#notice(endsAfterMs === undefined ? noticeS : 0);
     if (repair === undefined) return;
     if (endsAfterMs === undefined) {
@@ -102,6 +106,8 @@ export class Actions {
     host: AnyHost,
   ): Promise<void> {
     if (strikes !== undefined && (endsWith !== undefined || this.struck.size > 0)) this.struck.add(host);
+    const isAlone = this.hasAbsentHost && !this.disabled.has(host) && this.#observer.failingSinceMs.size === 0;
+    if (strikes !== undefined && isAlone && (await serves(host))) this.survivor = host;
     const invocation = await invoke(host, this.#pair, this.#round);
     const [line, pidFile] = [invocation.argv.join(' '), `/run/${card}.pid`];
     this.#observer.note(`${host.name}# ${line}`);

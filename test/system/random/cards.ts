@@ -35,6 +35,7 @@ export interface Fault<S extends AnySite = AnySite> extends Traits {
   readonly isHidden?: true;
   /** The nodes cannot meet while it lasts, although both hosts are well. */
   readonly cutsLinks?: true;
+  readonly bootsBoth?: true;
   /** The hosts that it affects. While it lasts, they need not be able to serve. */
   readonly strikes?: 'host' | 'both';
   /** The time in which the pair should notice it. The judge adds that to the bound, and lets the fault last as long. */
@@ -128,7 +129,12 @@ let stopping: Promise<unknown>;
 const faults: Readonly<Record<string, Fault>> = {
   'power-cut': { begin: (host) => host.powerOff(), repair: (host) => host.powerOn(), weight: 5, ...lostHost },
   'pulled-cord': { begin: pullCord, repair: plugCord, ...lostHost },
-  blackout: { begin: (_, { site }) => Promise.all(site.hosts.map(reboot)), strikes: 'both', forces: 4 },
+  blackout: {
+    begin: (_, { site }) => Promise.all(site.hosts.map(reboot)),
+    bootsBoth: true,
+    strikes: 'both',
+    forces: 4,
+  },
   'second-blackout': {
     async begin(_, { site }) {
       await Promise.all(site.hosts.map(reboot));
@@ -136,6 +142,7 @@ const faults: Readonly<Record<string, Fault>> = {
       await sleep(1500);
       await Promise.all(site.hosts.map(reboot));
     },
+    bootsBoth: true,
     strikes: 'both',
     forces: 6,
   },

@@ -68,11 +68,11 @@ export class Judge {
 
   /** While the faults last, each service must answer within the bound, or after a command that the status names. */
   async awaitServices(): Promise<void> {
-    const { disabled, struck, noticedMs } = this.#actions;
+    const { disabled, struck, noticedMs, survivor } = this.#actions;
     await within(noticedMs + reactionMs * this.#pair.slowness - performance.now(), () => false, 200);
     if (disabled.size === 2) return;
     // The only current copy may be on the host that still has its fault.
-    const mayLackData = struck.size === 2 && disabled.size > 0;
+    const mayLackData = struck.size === 2 && disabled.size > 0 && (survivor === undefined || disabled.has(survivor));
     const services = [...this.#pair.services].filter(([, { hasData }]) => !(hasData && mayLackData));
     await this.#demand(
       services.map(([name]) => name),
@@ -203,7 +203,7 @@ export class Judge {
     const bootAlone =
       this.#actions.hasCutLinks &&
       this.#pair.plan.protection !== 'etcd' &&
-      [cards['blackout']!, cards['second-blackout']!].some((card) => this.#actions.cards.includes(card));
+      this.#observer.lastHealthyMs < this.#actions.bothBootedMs;
     // A host that has had a fault of its own may lack the right to serve without its peer.
     const mayWait = (struck.size === 2 && this.#actions.hasAbsentHost) || bootAlone || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.

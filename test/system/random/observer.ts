@@ -24,6 +24,8 @@ export class Observer {
   longestOutageMs: number = 0;
   /** The longest time for which one status has been healthy while a service failed. */
   falselyHealthyMs: number = 0;
+  /** The last time at which a status was healthy, and so the nodes were in contact. */
+  lastHealthyMs: number = 0;
   /** The last answer of each daemon. One that does not answer has no entry. */
   readonly claims = new Map<AnyHost, Claim>();
   readonly beganMs: number = performance.now();
@@ -108,6 +110,7 @@ export class Observer {
     const isProtected = status.protection.state === 'PROTECTED' && verdict!.canFailOver;
     this.claims.set(host, { isHealthy: reasons.length === 0, isProtected, reasons });
     if (reasons.length > 0) return;
+    this.lastHealthyMs = Math.max(this.lastHealthyMs, askedMs);
     const healthySinceMs = this.#healthySinceMs.get(host) ?? askedMs;
     this.#healthySinceMs.set(host, healthySinceMs);
     const sinceMs = Math.max(healthySinceMs, Math.min(askedMs, ...this.failingSinceMs.values()));
