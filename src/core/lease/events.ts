@@ -113,6 +113,8 @@ export interface LeaseFacts {
   readonly skipsDeviceWait?: boolean;
   /** This node has lost its carrier or its ping nodes, so the peer would serve the clients better. */
   readonly isCutOff: boolean;
+  /** This host could probably not start the services of its peer. */
+  readonly isSick?: boolean;
   /** Absent while the configuration is unknown. */
   readonly resources?: {
     /** Everything that may run on only one node is an address that the kernel can remove. */

@@ -111,6 +111,7 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   if (mayHoldCession(step)) flags.push('holdsCession');
   if (state.witness.problem !== undefined) flags.push('noWitness');
   if (facts.skipsDeviceWait === true) flags.push('noWait');
+  if (facts.isSick === true) flags.push('sick');
   if (facts.servesUnmanaged) flags.push('unmanaged');
   if (facts.witness?.keepsState === true && state.witness.holder === 'peer') flags.push('outvoted');
   const { terms } = state.exchange;

@@ -28,6 +28,7 @@ const flags = [
   'witnessAway',
   'free',
   'noWait',
+  'sick',
 ] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
@@ -43,6 +44,7 @@ const flags = [
  * - `witnessAway`: it has been without the witness for long enough to do that.
  * - `free`: it has done that, and needs no lease.
  * - `noWait`: it would take over without waiting for its fence devices. Only the status uses that.
+ * - `sick`: its host could probably not start the receiver's services.
  */
 export type LeaseFlag = (typeof flags)[number];
 

@@ -20,6 +20,19 @@ export function isActiveNode({ state, facts }: LeaseStep): boolean {
   return facts.servesUnmanaged === hasPeerUnmanaged ? compareText(facts.self, facts.peer) < 0 : facts.servesUnmanaged;
 }
 
+/** A sick node defers to a healthy peer that serves as much. An idle peer might be unable to serve at all. */
+function deferringNode({ state, facts }: LeaseStep): 'self' | 'peer' | undefined {
+  const { serves = 0, flags = [] } = state.exchange.received ?? {};
+  const isPeerSick = flags.includes('sick');
+  if (facts.isSick === true) return !isPeerSick && serves > 0 && serves >= facts.serves ? 'self' : undefined;
+  return isPeerSick && facts.serves > 0 && facts.serves >= serves ? 'peer' : undefined;
+}
+
+export function asksFirst(step: LeaseStep): boolean {
+  const deferring = deferringNode(step);
+  return !step.facts.isCutOff && (deferring === undefined ? isActiveNode(step) : deferring === 'peer');
+}
+
 /** Returns when this node asks the witness, unless the peer renews its lease before. */
 export function claimTimeUs(step: LeaseStep): Microseconds {
   const { state, facts } = step;
@@ -30,11 +43,11 @@ export function claimTimeUs(step: LeaseStep): Microseconds {
   const blocksPeer =
     received !== undefined && received.serves > 0 && received.atUs > grantedUs + oneWayIntervals * renewMs * usPerMs;
   const lastUs = grantedUs + last * usPerMs;
-  if (facts.isCutOff || blocksPeer) return lastUs;
-  const regularMs = isActiveNode(step) ? first : second;
+  if (facts.isCutOff || (blocksPeer && deferringNode(step) !== 'peer')) return lastUs;
+  const regularMs = asksFirst(step) ? first : second;
   // A split may swallow only the last reply of an exchange, so that the active node has the newer lease. The other node
   // counts from the last message that it has heard, or else both would ask at the same moment.
-  const sinceUs = isActiveNode(step) ? grantedUs : Math.max(grantedUs, received?.atUs ?? 0);
+  const sinceUs = asksFirst(step) ? grantedUs : Math.max(grantedUs, received?.atUs ?? 0);
   return Math.min(sinceUs + regularMs * usPerMs, lastUs);
 }
 

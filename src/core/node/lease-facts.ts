@@ -3,6 +3,7 @@
  * each step of that machine, so the facts cannot be stale.
  */
 import { firstService } from '../config/resources/services.ts';
+import { isHealthFailoverOn, sicknessOf } from '../health/report.ts';
 import type { LeaseFacts } from '../lease/events.ts';
 import { deviceFitness } from './device-fitness.ts';
 import { skipsDeviceWait } from './fencing/device-wait.ts';
@@ -42,6 +43,7 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     devices: deviceFitness(state),
     skipsDeviceWait: skipsDeviceWait(state),
     isCutOff: hasLostClients(state, served),
+    isSick: isTooSick(state),
     ...(options.awaitsCib === true ? {} : { resources: resourceFacts(state) }),
   };
 }
@@ -56,6 +58,13 @@ function peerPresence({ peer }: NodeState, hasPeerLeases: boolean): LeaseFacts['
 function hasLostClients(state: NodeState, served: readonly GroupState[]): boolean {
   if (isCutOff(state) || served.some((group) => servedHere(state, group) === false)) return true;
   return reachReport(state)?.live === 0 && (state.peer.report?.pings?.live ?? 0) > 0;
+}
+
+/** A vote cannot be corrected later, so a disk's errors count before the host is sick. */
+function isTooSick({ attributes: { hidden } }: NodeState): boolean {
+  const sickness = sicknessOf(hidden);
+  if (sickness === undefined || sickness.stage === 'recovering' || !isHealthFailoverOn(hidden)) return false;
+  return sickness.kind === 'failedDisk' || sickness.stage === 'sick';
 }
 
 export function areAllAddresses({ groups }: NodeState): boolean {

@@ -10,7 +10,7 @@ import { canFallBack } from '../../core/lease/fallback.ts';
 import { pairLacksWatchdog } from '../../core/lease/reliance.ts';
 import type { LeaseState } from '../../core/lease/state.ts';
 import type { LeaseTerms } from '../../core/lease/terms.ts';
-import { isActiveNode } from '../../core/lease/turn.ts';
+import { asksFirst } from '../../core/lease/turn.ts';
 import { reliesOnDevices } from '../../core/lease/view.ts';
 import { deviceWaitMs, skipsDeviceWait } from '../../core/node/fencing/device-wait.ts';
 import { leaseFacts } from '../../core/node/lease-facts.ts';
@@ -76,8 +76,7 @@ const hasWatchdogs = (lease: LeaseState): boolean =>
 function splitSurvivorOf({ node, lease }: Engine): string | undefined {
   if (node.peer.presence !== 'up' || node.lease === undefined) return undefined;
   const { self, peer } = node.options;
-  const facts = leaseFacts(node, true);
-  const isFirst = isActiveNode({ state: lease, facts, effects: [] }) && !facts.isCutOff;
+  const isFirst = asksFirst({ state: lease, facts: leaseFacts(node, true), effects: [] });
   return (isFirst ? [self, peer] : [peer, self]).find((name) => wouldKeepLease(node, name));
 }
 

@@ -38,8 +38,8 @@ const mutants: readonly Omit<Mutant, 'needsWitness'>[] = [
   {
     name: 'the standby asks for the vote before the node that serves',
     file: 'src/core/lease/turn.ts',
-    find: 'isActiveNode(step) ? first : second;',
-    replace: 'isActiveNode(step) ? second : first;',
+    find: 'asksFirst(step) ? first : second;',
+    replace: 'asksFirst(step) ? second : first;',
   },
   {
     name: 'a node fences without the vote',

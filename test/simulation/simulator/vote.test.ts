@@ -1,5 +1,6 @@
 /** Tests in the simulator that the vote ends up with a node that can serve, while the fault is still there. */
 import { describe, expect, it } from 'vitest';
+import { settingAttribute, sicknessAttribute } from '../../../src/core/health/report.ts';
 import { protectionOf } from '../../../src/core/node/status/protection.ts';
 import { waitOf } from '../../../src/core/node/status/waits.ts';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
@@ -19,11 +20,12 @@ class Pair {
   readonly active: Machine;
   readonly #scene: CrmScene;
 
-  constructor(kind: 'etcd' | 'qnetd', mode: Mode, isIdleBanned = false, initdeadMs = 10_000) {
+  constructor(kind: 'etcd' | 'qnetd', mode: Mode, isIdleBanned = false, initdeadMs = 10_000, doBothServe = false) {
     const location = isIdleBanned ? 'node="node1" score="-INFINITY"' : 'node="node2" score="100"';
     const constraints = `<rsc_location id="l" rsc="all" ${location}/>`;
     this.#scene = { ...chain(2), constraints };
     const groups = [makeGroup('vip', nodeNames[1], ['address', 'service'], 0)];
+    if (doBothServe) groups.push(makeGroup('batch', nodeNames[0], ['service'], 1));
     this.world = new World({
       seed: 1,
       setup: {
@@ -38,7 +40,7 @@ class Pair {
     });
     [this.idle, this.active] = this.world.machines;
     for (const machine of this.world.machines) machine.powerOn();
-    expect(this.pass(10).servers).toEqual(['node2']);
+    expect(this.pass(10).servers).toEqual(doBothServe ? nodeNames : ['node2']);
   }
 
   get servers(): string[] {
@@ -74,6 +76,13 @@ class Pair {
   commit(kind: MaintenanceKind, ...nodes: Machine[]): this {
     for (const machine of nodes) machine.write({ ...machine.files, ...filesWith(kind, this.#scene) });
     return this.pass(2);
+  }
+
+  failDisk({ daemon }: Machine): this {
+    const sickness = { kind: 'failedDisk', cause: 'the disk fails', stage: 'suspect' };
+    daemon!.command({ verb: 'attribute', name: settingAttribute, value: '1 on stored', isHidden: true });
+    daemon!.command({ verb: 'attribute', name: sicknessAttribute, value: JSON.stringify(sickness), isHidden: true });
+    return this.pass(1);
   }
 
   standby({ daemon }: Machine, isOn: boolean): this {
@@ -131,6 +140,22 @@ describe.each(['etcd', 'qnetd'] as const)('with %s', (kind) => {
     if (cause === 'node maintenance') pair.commit('maintenance of node1', pair.idle, pair.active);
     expect(pair.splitFavouring(pair.idle).pass(60).servers).toEqual(['node2']);
     pair.expectReunion();
+  });
+
+  it.each(['a split', 'a one-way link'])(
+    'a node with a failed disk leaves the vote to a serving peer after %s',
+    (cut) => {
+      const pair = new Pair(kind, 'haresources', false, 10_000, true);
+      pair.failDisk(pair.idle).heard(...(cut === 'a split' ? [] : [pair.idle]));
+      expect(pair.pass(45).servers).toEqual(['node2']);
+    },
+  );
+
+  it('the active node with a failed disk keeps serving in a split if its peer is in standby', () => {
+    const pair = new Pair(kind, 'crm');
+    const { generation } = pair.active.daemon!.engine.node;
+    expect(pair.standby(pair.idle, true).failDisk(pair.active).heard().pass(45).servers).toEqual(['node2']);
+    expect(pair.active.daemon!.engine.node.generation).toBe(generation);
   });
 
   it('a lone node in standby gives the vote back once, and serves when the standby ends', () => {

@@ -25,10 +25,11 @@ const higherName: Change = { facts: { self: 'node3' } };
 const serving: Change = { facts: { serves: 1 } };
 const busy: Change = { facts: { service: { ...situation().facts.service, isIdle: false } } };
 const unmanaged: Change = { facts: { servesUnmanaged: true } };
+const sick: Change = { facts: { isSick: true } };
 const ended: Change = { facts: { peerIs: 'ended' } };
 const granted = (grantedUs: number): Change => ({ exchange: { grantedUs } });
-const heard = (afterUs: number, serves: number): Change => ({
-  exchange: { received: { ...message, generation: 1, atUs: nowUs + afterUs, serves } },
+const heard = (afterUs: number, serves: number, flags = message.flags): Change => ({
+  exchange: { received: { ...message, generation: 1, atUs: nowUs + afterUs, serves, flags } },
 });
 
 it.each<[boolean, string, Change[]]>([
@@ -49,6 +50,12 @@ it.each<[number, string, Change[]]>([
   [1250, 'it is cut off', [{ facts: { isCutOff: true } }]],
   [1250, 'it still hears a serving peer', [serving, heard(312_501, 1)]],
   [750, 'it has only missed one grant of that peer', [serving, heard(312_500, 1)]],
+  [750, 'it still hears a sick peer that serves as much', [serving, higherName, heard(312_501, 1, ['sick'])]],
+  [1250, 'it still hears a sick peer that serves more', [serving, heard(312_501, 2, ['sick'])]],
+  [1000, 'it is sick, and the peer serves as much', [serving, sick, heard(0, 1)]],
+  [750, 'it is sick, and serves more', [serving, sick, heard(0, 0)]],
+  [750, 'both are sick, and it has the lower name', [serving, sick, heard(0, 1, ['sick'])]],
+  [1000, 'both are sick, and it has the higher name', [serving, sick, higherName, heard(0, 1, ['sick'])]],
   [750, 'it still hears an idle peer', [serving, heard(312_501, 0)]],
 ])('asks %i ms after the last grant if %s', (ms, _why, changes) => {
   expect(claimTimeUs(situation(together, ...changes))).toBe(nowUs + ms * 1000);
