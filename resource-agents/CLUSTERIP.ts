@@ -114,8 +114,7 @@ const stop: PartAction = async (request, memory, context) => {
   // (`urgent` means that the peer may already run the resource, so that nothing may be waited for.)
   if (isLast() && !context.urgent && memory.loaded === undefined)
     return removeAddressAndRules(request, memory, context, isLast);
-  // With `mac`, the peer receives the same packets and now answers all of them, so this node does not linger either.
-  if (isLast() && (context.urgent || request.mac !== undefined)) {
+  if (isLast() && context.urgent) {
     const removed = await context.exclusive(() => removeAddress(context, request));
     if (!removed.ok) return refusal(removed.problem);
     // The rules have no effect without the address, so they can be removed in the background.

@@ -348,7 +348,13 @@ describe('CLUSTERIP', () => {
     await node.run('start', 'share=1');
     expect(node.network.actions[0]).toBe('hear 02:00:0a:00:00:64 eth0');
     expect(node.rules).toContain('{ 0 } accept');
+    node.network.connections.set('10.0.0.100', 3);
     await node.run('stop', 'share=1');
+    await node.later();
+    expect(node.addresses).toContain('10.0.0.100 eth0');
+    expect(node.rules).not.toContain('} accept');
+    node.network.connections.clear();
+    await node.later();
     expect(node.addresses).not.toContain('10.0.0.100 eth0');
   });
 });

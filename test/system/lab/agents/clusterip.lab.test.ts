@@ -126,6 +126,8 @@ export const clusterAddressTests: readonly LabTest[] = [
       await allHeld(pair, node1, address, 'every share has a node', bothNodes);
       await serve(lab.hosts, address);
       expectOnce(await askAll(lab.client, few), 'at rest');
+      const held = await holdConnections(lab.client, address, few.slice(0, 20));
+      await eventually('connections on both nodes', held.output, (text) => /node1/.test(text) && /node2/.test(text));
       const moving = startLoad(lab.client, address, rate, few);
       expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
       await allHeld(pair, node2, address, 'node2 has everything', all('node2'));
@@ -135,6 +137,9 @@ export const clusterAddressTests: readonly LabTest[] = [
       );
       expectEqual(report.datagrams.twice, 0, 'datagrams answered twice');
       expectEqual(report.connections.failed, [], 'connections refused');
+      const { length } = held.output();
+      await eventually('node1 serves its connections', held.output, (text) => text.includes('node1', length));
+      expectTrue(!/lost|closed/.test(held.output()), 'no connection was lost', held.output().slice(-400));
     },
   ),
 
