@@ -110,4 +110,9 @@ describe('the check', () => {
   ])('finds the missing sync in: %s', (command, finding) => {
     expect(run(command).unsynced).toEqual([finding]);
   });
+
+  it('sees each call while other processes receive signals', () => {
+    const signals = 'trap : USR1; for i in $(seq 2000); do kill -USR1 $$; done';
+    expect(run(`sh -c '${signals}' & for i in $(seq 1000); do : >$i; done; wait`).changed).toHaveLength(1000);
+  });
 });

@@ -27,7 +27,8 @@ const calls = `/^(${changesContent}|${changesName}|open(at)?|rename(at2?)?|f(dat
 /** The command runs in `root`, and only changes below it count. */
 export function trace(command: string, root: string, env: NodeJS.ProcessEnv = {}): Traced {
   const log = join(temporaryDirectory(), 'log');
-  const options = ['-f', '--seccomp-bpf', '-y', '-z', '-qq', '-s', '0', '-e', `trace=${calls}`, '-o', log];
+  // The report of a signal would split the line of another process's call.
+  const options = ['-f', '--seccomp-bpf', '-y', '-z', '-qq', '--signal=none', '-s0', `--trace=${calls}`, '-o', log];
   const ran = spawnSync('strace', [...options, 'sh', '-ec', command], {
     cwd: root,
     env: { ...process.env, ...env, UV_USE_IO_URING: '0' },
