@@ -29,15 +29,20 @@ else if (isPaired)
 async function postpone(program: string, { message }: Error): Promise<void> {
   // The fixed name permits only one waiting attempt.
   const [unit, retry] = [engineStarters.get(program)!, `pairbeat-start-${program}`];
-  process.stderr.write(
-    `${unit} is not started, because Pairbeat could not keep it from starting containers that may run on the peer: ${message}. Fix that. The start is tried again every ${retrySeconds} s, until you run "systemctl stop ${retry}.timer".\n`,
-  );
   await runProgram('systemd-run', [
     ...[`--unit=${retry}`, '--collect', `--on-active=${retrySeconds}`, '--timer-property=AccuracySec=1'],
     // Clients of the engine's socket may have used up the unit's start limit.
     `--property=ExecStartPre=-/bin/systemctl reset-failed ${unit}`,
     ...['systemctl', 'start', '--no-block', unit],
   ]);
+  const timer = await runProgram('systemctl', ['is-active', `${retry}.timer`]);
+  const next =
+    timer.kind === 'exited' && timer.exitCode === 0
+      ? `The start is tried again every ${retrySeconds} s, until you run "systemctl stop ${retry}.timer".`
+      : `Then run: systemctl start ${unit}`;
+  process.stderr.write(
+    `${unit} is not started, because Pairbeat could not keep it from starting containers that may run on the peer: ${message}. Fix that. ${next}\n`,
+  );
   // The unit waits for this process, which systemd ends when the stop begins. An exit would let the start go on.
   for (;;) await Promise.all([runProgram('systemctl', ['stop', unit]), delay(1000)]);
 }

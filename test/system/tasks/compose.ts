@@ -238,7 +238,7 @@ function ownUnitsStoryOn(site: Site): Story {
       await node2.must(['mount', '--bind', '--read-only', folder, folder]);
       await node2.run(['systemctl', 'start', 'docker']);
       const log = await node2.must(['journalctl', '--unit=docker', '--lines=8', '--output=cat']);
-      assert.match(log, /docker.service is not started.*EROFS/);
+      assert.match(log, /docker.service is not started.*EROFS.*tried again every/);
       assert.doesNotMatch(log.split('docker.service is not started')[1]!, /Starting up/);
       // These attempts use up the unit's start limit.
       for (let count = 0; count < 3; count++) await node2.run(['systemctl', 'start', 'docker']);
