@@ -115,6 +115,9 @@ export interface LeaseFacts {
   readonly isCutOff: boolean;
   /** This host could probably not start the services of its peer. */
   readonly isSick?: boolean;
+  /** This node could run a service of its sick peer. */
+  readonly canRescue?: boolean;
+  readonly canPeerRescue?: boolean;
   /** Absent while the configuration is unknown. */
   readonly resources?: {
     /** Everything that may run on only one node is an address that the kernel can remove. */

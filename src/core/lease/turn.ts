@@ -20,12 +20,12 @@ export function isActiveNode({ state, facts }: LeaseStep): boolean {
   return facts.servesUnmanaged === hasPeerUnmanaged ? compareText(facts.self, facts.peer) < 0 : facts.servesUnmanaged;
 }
 
-/** A sick node defers to a healthy peer that serves as much. An idle peer might be unable to serve at all. */
+/** A sick node defers to a healthy peer that could take over, or that serves as much. Another peer might serve nothing. */
 function deferringNode({ state, facts }: LeaseStep): 'self' | 'peer' | undefined {
   const { serves = 0, flags = [] } = state.exchange.received ?? {};
-  const isPeerSick = flags.includes('sick');
-  if (facts.isSick === true) return !isPeerSick && serves > 0 && serves >= facts.serves ? 'self' : undefined;
-  return isPeerSick && facts.serves > 0 && facts.serves >= serves ? 'peer' : undefined;
+  if ((facts.isSick === true) === flags.includes('sick')) return undefined;
+  if (facts.isSick) return facts.canPeerRescue || serves >= Math.max(facts.serves, 1) ? 'self' : undefined;
+  return facts.canRescue || facts.serves >= Math.max(serves, 1) ? 'peer' : undefined;
 }
 
 export function asksFirst(step: LeaseStep): boolean {

@@ -3,7 +3,7 @@
  * each step of that machine, so the facts cannot be stale.
  */
 import { firstService } from '../config/resources/services.ts';
-import { isHealthFailoverOn, sicknessOf } from '../health/report.ts';
+import { fitnessOf, isTooSickForVote } from '../health/report.ts';
 import type { LeaseFacts } from '../lease/events.ts';
 import { deviceFitness } from './device-fitness.ts';
 import { skipsDeviceWait } from './fencing/device-wait.ts';
@@ -18,7 +18,7 @@ import { type NodeState, stageOf } from './state.ts';
 
 /** `hasPeerLeases` says whether the peer's release answers lease messages. */
 export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts {
-  const { options, peer, fencing } = state;
+  const { options, peer, fencing, attributes } = state;
   const served = state.groups.filter(
     (group) => isHeld(group.ownership) && !group.isShared && !staysRunning(state, group),
   );
@@ -43,7 +43,9 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     devices: deviceFitness(state),
     skipsDeviceWait: skipsDeviceWait(state),
     isCutOff: hasLostClients(state, served),
-    isSick: isTooSick(state),
+    isSick: isTooSickForVote(attributes.hidden),
+    canRescue: fitnessOf(attributes.hidden).canRescue === true,
+    canPeerRescue: fitnessOf(attributes.peerHidden).canRescue === true,
     ...(options.awaitsCib === true ? {} : { resources: resourceFacts(state) }),
   };
 }
@@ -58,13 +60,6 @@ function peerPresence({ peer }: NodeState, hasPeerLeases: boolean): LeaseFacts['
 function hasLostClients(state: NodeState, served: readonly GroupState[]): boolean {
   if (isCutOff(state) || served.some((group) => servedHere(state, group) === false)) return true;
   return reachReport(state)?.live === 0 && (state.peer.report?.pings?.live ?? 0) > 0;
-}
-
-/** A vote cannot be corrected later, so a disk's errors count before the host is sick. */
-function isTooSick({ attributes: { hidden } }: NodeState): boolean {
-  const sickness = sicknessOf(hidden);
-  if (sickness === undefined || sickness.stage === 'recovering' || !isHealthFailoverOn(hidden)) return false;
-  return sickness.kind === 'failedDisk' || sickness.stage === 'sick';
 }
 
 export function areAllAddresses({ groups }: NodeState): boolean {

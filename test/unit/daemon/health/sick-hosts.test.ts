@@ -110,6 +110,34 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
   it('lets the watchdog reset a host if there is no device', () =>
     withPair('watchdog', async (pair) => expect(await endure(pair, 'node1', 'hungDisk', 70)).toBe(fenced)));
 
+  const splitAfter = async (pair: VirtualPair, kind: Symptom['kind']): Promise<string> => {
+    expect(await endure(pair, 'node1', kind, 7)).toBe(untouched);
+    pair.cutDevices.add('eth0').add('eth1');
+    return endure(pair, 'node1', kind, 70);
+  };
+
+  it('a split moves the service from a disk that has just failed', () =>
+    withPair('watchdog', async (pair) => expect(await splitAfter(pair, 'failedDisk')).toBe(moved)));
+
+  it('a split leaves the service on a host that is only briefly short of memory', () =>
+    withPair('watchdog', async (pair) => expect(await splitAfter(pair, 'memory')).toBe(untouched)));
+
+  it('a split leaves the service on a failed disk if health-failover is off', () =>
+    withPair('watchdog', async (pair) => {
+      await must(pair, 'health-failover', '--off');
+      expect(await splitAfter(pair, 'failedDisk')).toBe(untouched);
+    }));
+
+  if (mode === 'crm')
+    it.each(['node standby node2', 'resource ban web node2'])(
+      'a split leaves the service on a failed disk after %s',
+      (line) =>
+        withPair('watchdog', async (pair) => {
+          await crm(pair, 'node1', line.split(' '));
+          expect(await splitAfter(pair, 'failedDisk')).toBe(untouched);
+        }),
+    );
+
   it('gives a fenced host nothing back at once, and waits longer after a second fencing', () =>
     withPair('device', async (pair) => {
       for (const later of ['node1', 'node2']) {
