@@ -98,8 +98,8 @@ export async function applyParts(
   const { link, address, own, held, links } = found.value;
   if (parts.length === 0 && held.length === 0) return success({});
   const { family } = address;
-  // With `mac`, both nodes give the same hardware address, so each answers ARP as a director would.
-  const isDirector = request.mac !== undefined || parts.includes('director');
+  // With `mac`, both nodes give the same hardware address, so each node with a share answers ARP as a director would.
+  const isDirector = request.mac === undefined ? parts.includes('director') : parts.length > 0;
   const rules = clusterRules({
     family,
     ip: request.ip,
@@ -135,7 +135,11 @@ async function load(
   link: NetworkLink,
   rules: string,
 ): Promise<Result<void>> {
-  if (request.mac !== undefined && memory.receivedMac !== request.mac) {
+  if (memory.receivedMac !== undefined && memory.receivedMac !== request.mac) {
+    await context.filter.setReceiveAddress(link, memory.receivedMac, false);
+    delete memory.receivedMac;
+  }
+  if (request.mac !== undefined && memory.receivedMac === undefined) {
     const receiving = await context.filter.setReceiveAddress(link, request.mac, true);
     if (!receiving.ok) return receiving;
     memory.receivedMac = request.mac;

@@ -126,8 +126,9 @@ function suppressArp(ip: string, ownIp: string): string[] {
 }
 
 function sharedTables(rules: ClusterRules, mac: string): Tables {
-  const { device, ip, held, peer } = rules;
+  const { device, ip, held, peer, silent } = rules;
   return {
+    ...(silent && { arp: suppressArp(ip, silent.ownIp) }),
     netdev: [
       'chain heard {',
       `  type filter hook ingress device "${device}" priority 0; policy accept;`,

@@ -40,8 +40,6 @@ export interface ServiceComplaint {
 export interface Fitness {
   /** Clients would get these back if this node took over from its sick peer. */
   readonly rescues: readonly string[];
-  /** Whether there are any. It does not wait for the checks that `rescues` needs, because it only decides a split. */
-  readonly canRescue?: boolean;
   /** A restart of these own groups, or a move, would not leave them stopped. */
   readonly restarts: readonly string[];
   readonly moves: readonly string[];
@@ -82,13 +80,6 @@ export function sicknessOf(attributes: HostAttributes): Sickness | undefined {
 export const isHealthFailoverOn = (attributes: HostAttributes): boolean =>
   attributes.get(settingAttribute)?.split(' ')[1] === 'on';
 
-/** A vote cannot be corrected later, so a disk's errors count before the host is sick. */
-export function isTooSickForVote(host: HostAttributes): boolean {
-  const sickness = sicknessOf(host);
-  if (sickness === undefined || sickness.stage === 'recovering' || !isHealthFailoverOn(host)) return false;
-  return sickness.kind === 'failedDisk' || sickness.stage === 'sick';
-}
-
 /** Returns the symptom for which a host should give way. Both nodes must have the setting, so neither is outdated. */
 export function actionableSymptom(host: HostAttributes, other: HostAttributes): Symptom | undefined {
   const sickness = sicknessOf(host);
@@ -120,7 +111,7 @@ export function hasServiceComplaint(attributes: ReadonlyMap<string, string>): bo
 const keyList = { type: 'array', items: { type: 'string' } } as const;
 const parseFitness: JsonParser<Fitness> = jsonParser({
   type: 'object',
-  properties: { rescues: keyList, canRescue: { type: 'boolean' }, restarts: keyList, moves: keyList },
+  properties: { rescues: keyList, restarts: keyList, moves: keyList },
   required: ['rescues', 'restarts', 'moves'],
 });
 

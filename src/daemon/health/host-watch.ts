@@ -2,13 +2,7 @@
 
 import type { Engine } from '../../core/engine.ts';
 import { type Course, nextCourse } from '../../core/health/course.ts';
-import {
-  fitnessAttribute,
-  isTooSickForVote,
-  sicknessAttribute,
-  sicknessOf,
-  volumesAttribute,
-} from '../../core/health/report.ts';
+import { fitnessAttribute, sicknessAttribute, sicknessOf, volumesAttribute } from '../../core/health/report.ts';
 import { hasNewlyUnclearMonitor } from '../../core/node/groups/unclear-monitor.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Disk } from '../../ports/disk.ts';
@@ -86,12 +80,8 @@ export class HostWatch {
     if (isPeerSick && !this.#wasPeerSick) for (const loop of this.#loops) loop.repeat();
     this.#wasPeerSick = isPeerSick;
     if (isPeerSick || hasNewlyUnclearMonitor(node)) for (const loop of this.#loops) loop.hurry();
-    const fitness = fitnessIn(node, this.#parts, isPeerSick || isTooSickForVote(node.attributes.peerHidden));
-    const rescues = isPeerSick && this.#loops.every((loop) => loop.hasAnswered) ? fitness?.rescues : [];
-    this.#publish(
-      fitnessAttribute,
-      fitness && JSON.stringify({ ...fitness, rescues, canRescue: fitness.rescues.length > 0 }),
-    );
+    const fitness = fitnessIn(node, this.#parts, isPeerSick && this.#loops.every((loop) => loop.hasAnswered));
+    this.#publish(fitnessAttribute, fitness && JSON.stringify(fitness));
     if (isPeerSick) return followMs;
     return fitness === undefined ? undefined : fitnessMs;
   }

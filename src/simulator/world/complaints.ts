@@ -7,7 +7,7 @@ import { type CheckState, checkAttribute, checkListAttribute, checkListText } fr
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import { type Course, nextCourse } from '../../core/health/course.ts';
-import { isTooSickForVote, type Symptom, settingAttribute, sicknessAttribute } from '../../core/health/report.ts';
+import { type Symptom, settingAttribute, sicknessAttribute } from '../../core/health/report.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
 import type { Daemon } from './daemon.ts';
 import type { Machine } from './machine.ts';
@@ -203,7 +203,7 @@ export class Complaints {
   #publish({ index, daemon }: Machine): void {
     if (daemon?.runs !== true) return;
     const { groups, services = [] } = this.#world.setup;
-    const { own, hidden, peerHidden } = daemon.engine.node.attributes;
+    const { own, hidden } = daemon.engine.node.attributes;
     const set = (name: string, content: string | object | undefined, isHidden = true): void => {
       const value = typeof content === 'object' ? JSON.stringify(content) : content;
       if ((isHidden ? hidden : own).get(name) !== value)
@@ -228,10 +228,8 @@ export class Complaints {
     const isPeerSick = peer.course.sickness?.stage === 'sick';
     const holds = (service: number): boolean =>
       services[service]!.some((key) => this.#world.truth.ofGroup(1 - index, key).length > 0);
-    const canRescue = isTooSickForVote(peerHidden) && keysOf(holds).length > 0;
-    const fitness = (isPeerSick || canRescue || keysOf(failing).length > 0) && {
+    const fitness = (isPeerSick || keysOf(failing).length > 0) && {
       rescues: keysOf((service) => isPeerSick && holds(service)),
-      canRescue,
       restarts: keysOf((service) => failing(service) && mayRestart(service)),
       moves: keysOf((service) => failing(service) && peer.daemon !== undefined),
     };

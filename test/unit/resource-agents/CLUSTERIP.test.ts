@@ -353,8 +353,20 @@ describe('CLUSTERIP', () => {
     await node.later();
     expect(node.addresses).toContain('10.0.0.100 eth0');
     expect(node.rules).not.toContain('} accept');
+    expect(node.rules).toContain('arp daddr ip 10.0.0.100 drop');
     node.network.connections.clear();
     await node.later();
     expect(node.addresses).not.toContain('10.0.0.100 eth0');
+  });
+
+  it('announces a new shared hardware address, although connections outlast the restart', async () => {
+    node = new Node('10.0.0.100/24/eth0::4::mac');
+    await node.run('start', 'share=1');
+    node.network.connections.set('10.0.0.100', 3);
+    await node.run('stop', 'share=1');
+    node.network.actions.length = 0;
+    node.place = '10.0.0.100/24/eth0::4::mac=02:00:00:00:00:99';
+    await node.run('start', 'share=1');
+    expect(node.network.actions.join()).toMatch(/02:00:0a:00:00:64.*hear 02:00:00:00:00:99.*announce/);
   });
 });
