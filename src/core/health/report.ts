@@ -19,6 +19,8 @@ export const ledgerAttribute: string = '#host-ledger';
 export const awaitedAttribute: string = 'pairbeat-holds-follow';
 /** A `Fitness` as JSON. */
 export const fitnessAttribute: string = '#host-fitness';
+/** This node could take a service over from its sick peer. It only decides a split, so it does not wait for new probes. */
+export const rescuerAttribute: string = '#host-rescuer';
 const complaintPrefix = 'pairbeat-complaint-';
 /** A `ServiceComplaint` as JSON. `instance` is the name that the agent receives in `OCF_RESOURCE_INSTANCE`. */
 export const complaintAttribute = (instance: string): string => `${complaintPrefix}${instance}`;
@@ -79,6 +81,13 @@ export function sicknessOf(attributes: HostAttributes): Sickness | undefined {
 
 export const isHealthFailoverOn = (attributes: HostAttributes): boolean =>
   attributes.get(settingAttribute)?.split(' ')[1] === 'on';
+
+/** A vote cannot be corrected later, so a disk's errors count before the host is sick. */
+export function isTooSickForVote(host: HostAttributes): boolean {
+  const sickness = sicknessOf(host);
+  if (sickness === undefined || sickness.stage === 'recovering' || !isHealthFailoverOn(host)) return false;
+  return sickness.kind === 'failedDisk' || sickness.stage === 'sick';
+}
 
 /** Returns the symptom for which a host should give way. Both nodes must have the setting, so neither is outdated. */
 export function actionableSymptom(host: HostAttributes, other: HostAttributes): Symptom | undefined {

@@ -117,7 +117,6 @@ export interface LeaseFacts {
   readonly isSick?: boolean;
   /** This node could run a service of its sick peer. */
   readonly canRescue?: boolean;
-  readonly canPeerRescue?: boolean;
   /** Absent while the configuration is unknown. */
   readonly resources?: {
     /** Everything that may run on only one node is an address that the kernel can remove. */

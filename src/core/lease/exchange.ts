@@ -112,6 +112,7 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   if (state.witness.problem !== undefined) flags.push('noWitness');
   if (facts.skipsDeviceWait === true) flags.push('noWait');
   if (facts.isSick === true) flags.push('sick');
+  if (facts.canRescue === true) flags.push('rescues');
   if (facts.servesUnmanaged) flags.push('unmanaged');
   if (facts.witness?.keepsState === true && state.witness.holder === 'peer') flags.push('outvoted');
   const { terms } = state.exchange;

@@ -29,6 +29,7 @@ const flags = [
   'free',
   'noWait',
   'sick',
+  'rescues',
 ] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
@@ -45,6 +46,7 @@ const flags = [
  * - `free`: it has done that, and needs no lease.
  * - `noWait`: it would take over without waiting for its fence devices. Only the status uses that.
  * - `sick`: its host could probably not start the receiver's services.
+ * - `rescues`: it could take a service over from the sick receiver.
  */
 export type LeaseFlag = (typeof flags)[number];
 

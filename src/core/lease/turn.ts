@@ -24,7 +24,7 @@ export function isActiveNode({ state, facts }: LeaseStep): boolean {
 function deferringNode({ state, facts }: LeaseStep): 'self' | 'peer' | undefined {
   const { serves = 0, flags = [] } = state.exchange.received ?? {};
   if ((facts.isSick === true) === flags.includes('sick')) return undefined;
-  if (facts.isSick) return facts.canPeerRescue || serves >= Math.max(facts.serves, 1) ? 'self' : undefined;
+  if (facts.isSick) return flags.includes('rescues') || serves >= Math.max(facts.serves, 1) ? 'self' : undefined;
   return facts.canRescue || facts.serves >= Math.max(serves, 1) ? 'peer' : undefined;
 }
 

@@ -3,10 +3,11 @@
  * each step of that machine, so the facts cannot be stale.
  */
 import { firstService } from '../config/resources/services.ts';
-import { fitnessOf, isTooSickForVote } from '../health/report.ts';
+import { isTooSickForVote, rescuerAttribute } from '../health/report.ts';
 import type { LeaseFacts } from '../lease/events.ts';
 import { deviceFitness } from './device-fitness.ts';
 import { skipsDeviceWait } from './fencing/device-wait.ts';
+import { acceptsUnenforced } from './fencing/witness.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { isKnownToRun, staysRunning } from './groups/maintenance.ts';
 import { hasWaitedForPeer, isPeerUnresponsive } from './membership/unresponsive-peer.ts';
@@ -43,9 +44,8 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     devices: deviceFitness(state),
     skipsDeviceWait: skipsDeviceWait(state),
     isCutOff: hasLostClients(state, served),
-    isSick: isTooSickForVote(attributes.hidden),
-    canRescue: fitnessOf(attributes.hidden).canRescue === true,
-    canPeerRescue: fitnessOf(attributes.peerHidden).canRescue === true,
+    isSick: isTooSickForVote(attributes.hidden) && isStopEnforced(state),
+    canRescue: attributes.hidden.has(rescuerAttribute),
     ...(options.awaitsCib === true ? {} : { resources: resourceFacts(state) }),
   };
 }
@@ -61,6 +61,10 @@ function hasLostClients(state: NodeState, served: readonly GroupState[]): boolea
   if (isCutOff(state) || served.some((group) => servedHere(state, group) === false)) return true;
   return reachReport(state)?.live === 0 && (state.peer.report?.pings?.live ?? 0) > 0;
 }
+
+/** The stops of a sick host may hang. Unless something ends them, its peer must not get the vote in its place. */
+const isStopEnforced = (state: NodeState): boolean =>
+  !acceptsUnenforced(state) || state.lease?.peerAbility === 'watchdog' || state.lease?.peerAbility === 'lifetime';
 
 export function areAllAddresses({ groups }: NodeState): boolean {
   const exclusive = groups.filter(({ isShared }) => !isShared);

@@ -51,6 +51,10 @@ export function fitnessIn(node: NodeState, { modelOf, crm }: FitnessParts, isPee
   };
 }
 
+/** The list also has the instances of clones, which run on this node anyway. */
+export const rescuesService = ({ groups }: NodeState, fitness: Fitness | undefined): boolean =>
+  fitness !== undefined && groups.some(({ key, isShared }) => !isShared && fitness.rescues.includes(instanceOf(key)));
+
 /** Any stop on a sick host may end in fencing, which an unmanaged resource must not suffer. */
 function rescuesIn(node: NodeState, resources: readonly ClusterResource[]): string[] {
   if (!resources.every(({ managed }) => managed)) return [];

@@ -2,7 +2,14 @@
 
 import type { Engine } from '../../core/engine.ts';
 import { type Course, nextCourse } from '../../core/health/course.ts';
-import { fitnessAttribute, sicknessAttribute, sicknessOf, volumesAttribute } from '../../core/health/report.ts';
+import {
+  fitnessAttribute,
+  isTooSickForVote,
+  rescuerAttribute,
+  sicknessAttribute,
+  sicknessOf,
+  volumesAttribute,
+} from '../../core/health/report.ts';
 import { hasNewlyUnclearMonitor } from '../../core/node/groups/unclear-monitor.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Disk } from '../../ports/disk.ts';
@@ -13,7 +20,7 @@ import type { PeerChannel } from '../peer/channel.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import { sickHostProblem } from '../status/model-sickness.ts';
 import { type FailoverSetting, failoverSetting } from './failover-setting.ts';
-import { type FitnessParts, fitnessIn } from './fitness.ts';
+import { type FitnessParts, fitnessIn, rescuesService } from './fitness.ts';
 import { ProbeLoop } from './probe-loop.ts';
 
 export interface HostWatchParts extends FitnessParts {
@@ -80,8 +87,11 @@ export class HostWatch {
     if (isPeerSick && !this.#wasPeerSick) for (const loop of this.#loops) loop.repeat();
     this.#wasPeerSick = isPeerSick;
     if (isPeerSick || hasNewlyUnclearMonitor(node)) for (const loop of this.#loops) loop.hurry();
-    const fitness = fitnessIn(node, this.#parts, isPeerSick && this.#loops.every((loop) => loop.hasAnswered));
-    this.#publish(fitnessAttribute, fitness && JSON.stringify(fitness));
+    const fitness = fitnessIn(node, this.#parts, isPeerSick || isTooSickForVote(node.attributes.peerHidden));
+    const mayRescue = isPeerSick && this.#loops.every((loop) => loop.hasAnswered);
+    this.#publish(fitnessAttribute, fitness && JSON.stringify(mayRescue ? fitness : { ...fitness, rescues: [] }));
+    // With a short deadtime, the peer's attributes are forgotten before either node asks the witness.
+    if (node.peer.presence === 'up') this.#publish(rescuerAttribute, rescuesService(node, fitness) ? 'yes' : undefined);
     if (isPeerSick) return followMs;
     return fitness === undefined ? undefined : fitnessMs;
   }

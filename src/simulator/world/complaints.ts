@@ -7,7 +7,13 @@ import { type CheckState, checkAttribute, checkListAttribute, checkListText } fr
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import { type Course, nextCourse } from '../../core/health/course.ts';
-import { type Symptom, settingAttribute, sicknessAttribute } from '../../core/health/report.ts';
+import {
+  isTooSickForVote,
+  rescuerAttribute,
+  type Symptom,
+  settingAttribute,
+  sicknessAttribute,
+} from '../../core/health/report.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
 import type { Daemon } from './daemon.ts';
 import type { Machine } from './machine.ts';
@@ -203,7 +209,7 @@ export class Complaints {
   #publish({ index, daemon }: Machine): void {
     if (daemon?.runs !== true) return;
     const { groups, services = [] } = this.#world.setup;
-    const { own, hidden } = daemon.engine.node.attributes;
+    const { own, hidden, peerHidden } = daemon.engine.node.attributes;
     const set = (name: string, content: string | object | undefined, isHidden = true): void => {
       const value = typeof content === 'object' ? JSON.stringify(content) : content;
       if ((isHidden ? hidden : own).get(name) !== value)
@@ -234,5 +240,6 @@ export class Complaints {
       moves: keysOf((service) => failing(service) && peer.daemon !== undefined),
     };
     set('#host-fitness', fitness || undefined);
+    set(rescuerAttribute, isTooSickForVote(peerHidden) && keysOf(holds).length > 0 ? 'yes' : undefined);
   }
 }

@@ -54,11 +54,7 @@ it.each<[number, string, Change[]]>([
   [1250, 'it still hears a sick peer that serves more', [serving, heard(312_501, 2, ['sick'])]],
   [1000, 'it is sick, and the peer serves as much', [serving, sick, heard(0, 1)]],
   [750, 'it is sick, and serves more', [serving, sick, heard(0, 0)]],
-  [
-    1000,
-    'it is sick, and its idle peer could take over',
-    [serving, sick, { facts: { canPeerRescue: true } }, heard(0, 0)],
-  ],
+  [1000, 'it is sick, and its idle peer could take over', [serving, sick, heard(0, 0, ['rescues'])]],
   [
     750,
     'it still hears a sick peer from which it could take over',

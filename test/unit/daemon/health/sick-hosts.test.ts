@@ -55,19 +55,21 @@ async function must(pair: VirtualPair, ...argv: string[]): Promise<void> {
 describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, (mode) => {
   /** The resource prefers node1, and by default returns there by itself. */
   function withPair(
-    protection: 'device' | 'watchdog' | 'none',
+    protection: 'device' | 'watchdog' | 'witness' | 'none',
     use: (pair: VirtualPair) => Promise<void>,
     returns = true,
+    timers = ['keepalive 1', 'deadtime 5'],
   ) {
-    const lines = ['keepalive 1', 'deadtime 5', 'initdead 10', ...(mode === 'crm' ? ['crm respawn'] : [])];
+    const lines = [...timers, 'initdead 10', ...(mode === 'crm' ? ['crm respawn'] : [])];
     if (protection === 'device' && mode !== 'crm') lines.push('stonith_host * fence_strip delay=0');
     if (protection === 'watchdog') lines.push('watchdog /dev/watchdog');
     const texts = {
       timing: lines.join('\n'),
       haresources: mode === 'crm' ? '' : 'node1 OCF::Recorder::web\n',
       autoFailback: returns ? 'on' : 'off',
-      pairbeatConf:
-        protection === 'watchdog' ? 'witness etcd https://127.0.0.9:2379 name=shop\n' : 'monitor_interval 5\n',
+      pairbeatConf: /watchdog|witness/.test(protection)
+        ? 'witness etcd https://127.0.0.9:2379 name=shop\n'
+        : 'monitor_interval 5\n',
     };
     return withVirtualPair(texts, async (pair) => {
       for (const node of nodeNames) pair.machines[node].probes = [new FakeProbe()];
@@ -118,6 +120,32 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
 
   it('a split moves the service from a disk that has just failed', () =>
     withPair('watchdog', async (pair) => expect(await splitAfter(pair, 'failedDisk')).toBe(moved)));
+
+  it('a split does that with a short deadtime too', () =>
+    withPair('watchdog', async (pair) => expect(await splitAfter(pair, 'failedDisk')).toBe(moved), true, [
+      'keepalive 100ms',
+      'deadtime 500ms',
+    ]));
+
+  it('a split leaves the service on a sick host whose stop nothing would enforce', () =>
+    withPair('witness', async (pair) => {
+      hang(pair, 'stop');
+      await endure(pair, 'node1', 'processes', 40);
+      expect(await splitAfter(pair, 'processes')).toBe(untouched);
+    }));
+
+  if (mode === 'crm')
+    it('a split leaves the service on a failed disk if the peer could run only a clone', () =>
+      withPair('watchdog', async (pair) => {
+        const clone = ['-F configure primitive side ocf:test:Recorder', '-F configure clone sides side'];
+        for (const line of [...clone, 'resource ban web node2']) await crm(pair, 'node1', line.split(' '));
+        await pair.pass(10_000);
+        probeOf(pair, 'node1').kind = 'failedDisk';
+        await pair.pass(7000);
+        pair.cutDevices.add('eth0').add('eth1');
+        await pair.pass(70_000);
+        expect([...pair.machines.node1.running.keys()].sort()).toEqual(['side', 'web']);
+      }));
 
   it('a split leaves the service on a host that is only briefly short of memory', () =>
     withPair('watchdog', async (pair) => expect(await splitAfter(pair, 'memory')).toBe(untouched)));
