@@ -10,6 +10,8 @@ import { World } from '../../../src/simulator/world/world.ts';
 import { type CrmScene, chain, filesOf } from './crm-configurations.ts';
 import { filesWith, type MaintenanceKind, plannerFor } from './crm-maintenance.ts';
 
+import { act } from './scenario.ts';
+
 type Mode = 'haresources' | 'crm';
 const modes: readonly Mode[] = ['haresources', 'crm'];
 
@@ -256,3 +258,21 @@ describe.each(modes)(
     });
   },
 );
+
+describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
+  it.each(['fails', 'hangs'])(
+    'a booted node takes over from a peer that cannot rejoin, because its disk %s',
+    (fault) => {
+      const pair = new Pair('etcd', mode);
+      act(pair.world, ['node2', `disk-${fault}`]);
+      pair.witnessed().idle.crash();
+      expect(pair.pass(15).servers).toEqual([]);
+      pair.witnessed(pair.idle, pair.active).idle.powerOn();
+      expect(pair.pass(45).servers).toEqual(['node1']);
+      Object.assign(pair.active.disk.faults, { fails: 0, slowness: 1 });
+      // A simulated write that hangs never ends.
+      if (fault === 'hangs') pair.reboot(pair.active);
+      pair.expectReunion();
+    },
+  );
+});

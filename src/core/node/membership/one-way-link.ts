@@ -11,6 +11,7 @@
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 
 /**
@@ -20,7 +21,7 @@ import type { NodeState } from '../state.ts';
  */
 export function readPeerVisibility(state: NodeState, sees: string | undefined): void {
   const { peer, nowUs } = state;
-  if (sees !== 'dead' && sees !== 'init') {
+  if (sees !== 'dead' && sees !== 'init' && !awaitsRejoin(state)) {
     peer.notReceivingSinceUs = undefined;
     return;
   }
@@ -31,6 +32,15 @@ export function readPeerVisibility(state: NodeState, sees: string | undefined): 
   else if (gapUs <= graceUs(state) / 2) peer.notReceivingForUs += gapUs;
   peer.notReceivingSinceUs ??= nowUs;
   peer.notReceivingReportedUs = nowUs;
+}
+
+/**
+ * A paused peer ignores this node until it has stored a new generation, which a failed or hung disk prevents. Its report
+ * then never becomes current for a later incarnation of this node.
+ */
+function awaitsRejoin({ peer: { latestReport }, generation }: NodeState): boolean {
+  if (latestReport?.stage !== 'paused' || latestReport.ackGeneration === generation) return false;
+  return !latestReport.groups.some(({ ownership }) => isHeld(ownership));
 }
 
 /**

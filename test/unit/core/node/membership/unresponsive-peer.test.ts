@@ -1,5 +1,6 @@
 /** When a peer whose packets still arrive counts as unresponsive, and when it counts as lost. */
 import { expect, it } from 'vitest';
+import { readPeerVisibility } from '../../../../../src/core/node/membership/one-way-link.ts';
 import {
   hasWaitedForPeer,
   isPeerUnresponsive,
@@ -39,6 +40,21 @@ it.each<[boolean, string, Change[]]>([
 ])('a peer is unresponsive (%s) if it %s', (isUnresponsive, _why, changes) => {
   expect(isPeerUnresponsive(nodeWith(heard(0), ...changes))).toBe(isUnresponsive);
 });
+
+it.each([
+  [true, 'paused', 'stopped', -1],
+  [false, 'paused', 'stopped', 0],
+  [false, 'paused', 'running', -1],
+  [false, 'member', 'stopped', -1],
+] as const)(
+  'a peer ignores this node (%s) if it is %s, with a %s group, for generation %i',
+  (ignores, stage, ownership, offset) => {
+    const state = nodeWith(reports(ownership));
+    state.peer.latestReport = { ...state.peer.latestReport!, stage, ackGeneration: state.generation + offset };
+    readPeerVisibility(state, 'up');
+    expect(state.peer.notReceivingSinceUs !== undefined).toBe(ignores);
+  },
+);
 
 it.each<[boolean, string, Change[]]>([
   [true, 'its watchdog has ended its lease', []],
