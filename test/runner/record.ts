@@ -29,6 +29,8 @@ export interface Entry extends Sources, Build {
   readonly suite: string;
   /** An incomplete suite has not failed, but it has skipped a test, or was interrupted. */
   readonly outcome: 'passed' | 'failed' | 'incomplete';
+  /** The name of a test. The logs stay on the machine that ran it. */
+  readonly firstFailure?: string;
   readonly date: string;
   readonly ms: number;
   /** The time since this run's previous entry or its start. The sum of `ms` is higher, because suites overlap. */

@@ -131,6 +131,7 @@ describe('the gate', () => {
 
   it('repeats a failed suite only after a change, and still names the failure', async () => {
     expect(await run('gate', { a: fails, b: passes })).toEqual(ended(1, 'a b', 'blocks the release'));
+    expect(readRecord(checkout, 'gate').map(({ firstFailure }) => firstFailure)).toEqual(['test', undefined]);
     commitAndTag(checkout);
     expect(await run('gate', both)).toEqual(ended(1, '', 'blocks the release'));
     commit('test/fix.ts');

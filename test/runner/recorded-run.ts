@@ -75,7 +75,16 @@ export async function runRecorded(
     const outcome = outcomes.includes('failed') ? 'failed' : isWhole ? 'passed' : 'incomplete';
     const nowMs = performance.now();
     const times = { ms: Math.round(nowMs - begun.get(suite)!), addedMs: Math.round(nowMs - recordedMs) };
-    added.push({ suite, outcome, ...times, date: new Date().toISOString(), ...sources, ...build! });
+    const failure = store.results(suite).find((result) => result.outcome === 'failed');
+    added.push({
+      suite,
+      outcome,
+      ...(failure && { firstFailure: failure.name }),
+      ...times,
+      date: new Date().toISOString(),
+      ...sources,
+      ...build!,
+    });
     appendEntry(checkout, tier, added.at(-1)!);
     recordedMs = nowMs;
     begun.delete(suite);
