@@ -130,7 +130,8 @@ export const protectionMessages: MessageTable = {
   },
   'protection-paused': {
     what: '{node} stalled or was declared dead, so it stops all its resources before it rejoins.',
-    advice: 'Wait a few seconds. If this continues, "pairbeat status" on {node} shows the resource that does not stop.',
+    advice:
+      'Wait a few seconds. If this continues, "pairbeat status" on {node} shows the resource that does not stop, or the disk that fails.',
   },
   'protection-stop-failed': {
     what: '{group} could not be stopped on {node}, so it cannot be moved.',

@@ -35,6 +35,7 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     isPeerUnresponsive: isPeerUnresponsive(state),
     peerConfirmedOffBy: proof === 'witness' ? undefined : proof,
     hasSeenPeer: fencing.peerSeen || fencing.inherited !== undefined || peer.presence === 'left',
+    isPeerSilent: peer.presence === 'silent',
     hasWaitedForPeer: hasWaitedForPeer(state),
     waitsForAll: options.fencing?.waitForAll !== false,
     isLeaving: stageOf(state) === 'leaving' || stageOf(state) === 'left',

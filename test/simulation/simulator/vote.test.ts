@@ -275,4 +275,18 @@ describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
       pair.expectReunion();
     },
   );
+
+  it('with qnetd, a booted node that has only heard such a survivor waits, and both name the disk', () => {
+    const pair = new Pair('qnetd', mode);
+    pair.idle.crash();
+    act(pair.pass(40).world, ['node2', 'disk-fails']);
+    pair.witnessed().pass(20).witnessed(pair.idle, pair.active).idle.powerOn();
+    const wait = ({ daemon }: Machine) => waitOf(daemon!.engine.node, daemon!.engine.node.groups[0]!)!;
+    expect(pair.pass(45).servers).toEqual([]);
+    for (const machine of pair.world.machines) expect(wait(machine).reason).toMatch(/disk/);
+    expect(protection(pair.idle)).toBe('protection-paused');
+    pair.active.crash();
+    expect(pair.pass(60).servers).toEqual([]);
+    expect(wait(pair.idle).remedy).toContain('confirm-off node2');
+  });
 });

@@ -12,6 +12,7 @@
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
+import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 
 /**
@@ -38,9 +39,18 @@ export function readPeerVisibility(state: NodeState, sees: string | undefined): 
  * A paused peer ignores this node until it has stored a new generation, which a failed or hung disk prevents. Its report
  * then never becomes current for a later incarnation of this node.
  */
-function awaitsRejoin({ peer: { latestReport }, generation }: NodeState): boolean {
-  if (latestReport?.stage !== 'paused' || latestReport.ackGeneration === generation) return false;
-  return !latestReport.groups.some(({ ownership }) => isHeld(ownership));
+export function awaitsRejoin(state: NodeState): boolean {
+  const { latestReport } = state.peer;
+  return (
+    latestReport?.stage === 'paused' &&
+    latestReport.ackGeneration !== state.generation &&
+    !reportsUnexpectedGroup(state)
+  );
+}
+
+export function reportsUnexpectedGroup(state: NodeState): boolean {
+  const expected = new Set(unmanagedAtPeer(state));
+  return state.peer.latestReport?.groups.some(({ key, ownership }) => isHeld(ownership) && !expected.has(key)) === true;
 }
 
 /**

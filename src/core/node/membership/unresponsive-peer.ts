@@ -9,10 +9,8 @@ import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { isFencingSuspended } from '../fencing/maintenance.ts';
 import { acceptsUnenforced } from '../fencing/witness.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
-import { isHeld } from '../ownership/ownership-state.ts';
-import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
-import { isLinkOneWay } from './one-way-link.ts';
+import { isLinkOneWay, reportsUnexpectedGroup } from './one-way-link.ts';
 
 /** Returns whether the peer does not receive our packets, or has a new generation that this node cannot store. */
 export function isPeerUnresponsive(state: NodeState): boolean {
@@ -28,11 +26,6 @@ export function hasWaitedForPeer(state: NodeState): boolean {
   if (nowUs >= waitsUntilUs(state) || isPeerUnresponsive(state)) return true;
   // During the first deadtime, keepalives for this node's earlier incarnation are normal. Each one renews the alarm.
   return (alarms.get('peer-does-not-hear-us')?.sinceUs ?? 0) >= waitingSinceUs + options.deadtimeMs * usPerMs;
-}
-
-function reportsUnexpectedGroup(state: NodeState): boolean {
-  const expected = new Set(unmanagedAtPeer(state));
-  return state.peer.latestReport?.groups.some(({ key, ownership }) => isHeld(ownership) && !expected.has(key)) === true;
 }
 
 /**

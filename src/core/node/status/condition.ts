@@ -18,6 +18,7 @@ import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
 import { isAbsent } from '../groups/network-loss.ts';
 import { runningUnderName } from '../groups/renaming/identity.ts';
+import { awaitsRejoin } from '../membership/one-way-link.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { mayRunUnmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
@@ -231,7 +232,7 @@ function peerProblem(state: NodeState): ConditionProblem | undefined {
     return because(state.fencing.inherited === undefined ? 'condition-peer-never' : 'condition-peer-lost');
   if (peer.presence === 'silent') return because('condition-peer-dead');
   // The peer is heard, but does not receive our packets.
-  if (peer.notReceivingSinceUs !== undefined) return because('condition-peer-deaf');
+  if (peer.notReceivingSinceUs !== undefined && !awaitsRejoin(state)) return because('condition-peer-deaf');
   const joined = stageOf(state) === 'member' && (isHeartbeat3Peer(state) || peer.report?.stage === 'member');
   return joined ? undefined : because('condition-joining');
 }

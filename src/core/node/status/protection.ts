@@ -16,6 +16,7 @@ import { ownFencingReport } from '../fencing/pair-rule.ts';
 import { hasDisabledDevices, isFencingDisabled } from '../fencing/policy.ts';
 import { hasPowerAgain } from '../fencing/power.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { awaitsRejoin } from '../membership/one-way-link.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { cutsOnlyStorage } from '../storage-access.ts';
@@ -44,6 +45,7 @@ export function protectionOf(state: NodeState, groups: readonly GroupState[] = s
     return cannot('protection-maintenance', { command: 'pairbeat maintenance off' });
   if (peer.presence === 'never' || peer.presence === 'silent') return protectionWithoutPeer(state, cannot);
   if (peer.presence === 'left') return cannot('protection-peer-left');
+  if (awaitsRejoin(state)) return cannot('protection-paused', { node: options.peer });
   // The peer is heard, but does not receive our packets.
   if (peer.notReceivingSinceUs !== undefined) return cannot('protection-peer-deaf');
   const stopFailed = findGroupIn(state, groups, 'stopFailed');

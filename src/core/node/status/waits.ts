@@ -11,12 +11,12 @@ import { canAttempt } from '../fencing/power.ts';
 import { fencesUnheardPeer } from '../fencing/unheard-peer.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isUnmanaged } from '../groups/maintenance.ts';
-import { isLinkOneWay } from '../membership/one-way-link.ts';
+import { awaitsRejoin, isLinkOneWay } from '../membership/one-way-link.ts';
 import { hasWaitedForPeer, isPeerUnresponsive } from '../membership/unresponsive-peer.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { isInStandby, isPeerInStandby } from '../standby-state.ts';
-import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
+import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { waitForWitness } from './witness-protection.ts';
 
@@ -62,6 +62,11 @@ export function commandToManage(state: NodeState, group: GroupState): string | u
 
 function waitForPeer(state: NodeState): Wait | undefined {
   const { lease, fencing, options, peer } = state;
+  if (state.rejoinAsked && stageOf(state) === 'paused')
+    return {
+      reason: 'this node must write to its disk before it can rejoin',
+      remedy: 'If this lasts, repair the disk of its state directory',
+    };
   if (peer.presence === 'up' && peer.notReceivingSinceUs !== undefined && needsProof(state) && !isStalePeerAlive(state))
     return waitForUnhearingPeer(state);
   if (isBehindOneWayLink(state) && !needsProof(state)) return waitBehindOneWayLink(state);
@@ -88,13 +93,15 @@ function waitForPeer(state: NodeState): Wait | undefined {
 function waitForUnhearingPeer(state: NodeState): Wait {
   const { lease, options } = state;
   const { peer } = options;
-  const reason = `${peer} does not hear this node`;
+  const [reason, repair] = awaitsRejoin(state)
+    ? [`${peer} cannot rejoin until it can write to its disk`, 'Repair that disk']
+    : [`${peer} does not hear this node`, 'Repair the links'];
   const isEnforced = lease?.ability === 'watchdog' || lease?.ability === 'lifetime';
   const isWaiting =
     lease?.hasVote === true && (isEnforced || waitForWitness(state, lease) === 'protection-alone-waiting');
   if (isWaiting && isPeerUnresponsive(state))
     return { reason: `${reason}, and its lease has not ended yet`, remedy: untilTakeover };
-  return untilConfirmed(state, reason, `Repair the links, or power ${peer} off`);
+  return untilConfirmed(state, reason, `${repair}, or power ${peer} off`);
 }
 
 function isBehindOneWayLink(state: NodeState): boolean {
