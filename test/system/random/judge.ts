@@ -32,9 +32,9 @@ const restartGraceMs: number = 30_000;
 /** The ledger permits this many moves without a pause, which is longer than a round. */
 const freeMoves: number = 2;
 
-/** The commands of docs/operate/recovery.md, and those that end an alarm or an interrupted procedure. */
+/** The commands of docs/operate/recovery.md, and those that end an alarm, an interrupted procedure or the wait of a volume. */
 const remedies: RegExp =
-  /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split)|crm resource (?:cleanup|clear))((?: [\w.:/-]+)*)"/g;
+  /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split|volume promote)|crm resource (?:cleanup|clear))((?: [\w.:/-]+)*)"/g;
 
 /** An edit is held if its service fails soon after the copy, or its host was sick. The edits of a round are right. */
 const heldEdit: RegExp =
@@ -240,7 +240,7 @@ export class Judge {
       if (named === undefined) continue;
       const argv = named.split(' ');
       if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peerOf(this.#pair, host));
-      const needsConsent = ['confirm-off', 'resume', 'files'].includes(argv[1]!) && !argv.includes('--yes');
+      const needsConsent = ['confirm-off', 'resume', 'files', 'volume'].includes(argv[1]!) && !argv.includes('--yes');
       const { code, stderr } = await host.run(needsConsent ? [...argv, '--yes'] : argv, { timeoutMs: this.#boundMs });
       const said = stderr.replace(/\s+/g, ' ').slice(0, 300);
       this.#observer.note(`as the status says: ${host.name}# ${argv.join(' ')} exits with ${code} ${said}`);
