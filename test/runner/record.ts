@@ -127,7 +127,10 @@ function judgeGate(jobs: readonly Job[], record: readonly Entry[], { product }: 
   const lines = [
     ...entries
       .filter(({ outcome }) => outcome === 'failed')
-      .map(({ suite, commit, date }) => `The suite ${suite} failed on ${commit}, at ${date}.`),
+      .map(
+        ({ suite, commit, date, firstFailure }) =>
+          `The suite ${suite} failed on ${commit}, at ${date}${firstFailure ? `, first in "${firstFailure}"` : ''}.`,
+      ),
     ...distinct('commit').flatMap((commit) =>
       commit === first.commit ? [] : `A part ran on ${commit}, which differs at most in its tests.`,
     ),
