@@ -107,6 +107,10 @@ export const healthMessages = {
     what: '{peer} does not receive the keepalives of {node}, so resources cannot move between them.',
     advice: 'Check cables and firewalls in the direction from {node} to {peer}, and compare authkeys.',
   },
+  'condition-peer-paused': {
+    what: '{peer} has not rejoined {node} yet, so resources cannot move between them.',
+    advice: 'If this lasts, "pairbeat status" on {peer} shows the resource that does not stop, or the disk that fails.',
+  },
   'condition-joining': { what: '{node} and {peer} are still forming the cluster.' },
   'condition-link-dead': {
     what: 'No keepalives from {peer} arrive on {links}.',

@@ -96,10 +96,8 @@ export interface LeaseFacts {
   readonly isPeerUnresponsive: boolean;
   /** Who has confirmed that the peer is off. */
   readonly peerConfirmedOffBy: 'device' | 'operator' | undefined;
-  /** A daemon of this boot has heard the peer. */
+  /** A daemon of this boot has met the peer. */
   readonly hasSeenPeer: boolean;
-  /** This daemon has heard the peer, and then lost it. */
-  readonly isPeerSilent?: boolean;
   /** The wait for the peer after the daemon's start is over. */
   readonly hasWaitedForPeer: boolean;
   /** `wait_for_all`: a node that boots alone must not take over merely because the peer is silent. */

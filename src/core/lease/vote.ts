@@ -148,9 +148,8 @@ function mayCompete({ state, facts }: LeaseStep): boolean {
   if (isLeaseValid(state)) return true;
   // A node without a lease has nothing to keep, and a peer that answers will grant it one.
   if (facts.peerIs === 'up' && !facts.isPeerUnresponsive) return false;
-  // Hearing the peer over a one-way link has not brought this node's data up to date, even if the peer is gone by now.
-  const needsGrant = facts.peerIs === 'up' || (facts.isPeerSilent === true && facts.witness?.keepsState !== true);
-  const hasMetPeer = needsGrant ? state.exchange.grantedUs > 0 : facts.hasSeenPeer;
+  // Hearing the peer over a one-way link has not brought this node's data up to date.
+  const hasMetPeer = facts.peerIs === 'up' ? state.exchange.grantedUs > 0 : facts.hasSeenPeer;
   if (hasMetPeer || facts.peerConfirmedOffBy !== undefined || state.record.survivorSinceUs !== undefined) return true;
   return facts.hasWaitedForPeer && (facts.witness?.keepsState === true || !facts.waitsForAll);
 }

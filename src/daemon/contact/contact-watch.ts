@@ -6,6 +6,7 @@ import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { Engine } from '../../core/engine.ts';
+import { awaitsRejoin } from '../../core/node/membership/one-way-link.ts';
 import { obstaclesSince } from '../../core/transport/view.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { Log } from '../../ports/log.ts';
@@ -83,7 +84,7 @@ export class ContactWatch {
   #facts(): ContactFacts | undefined {
     const { engine, configuration, nowUs } = this.#parts;
     const { peer, options } = engine.node;
-    const isOneWay = peer.presence === 'up' && peer.notReceivingSinceUs !== undefined;
+    const isOneWay = peer.presence === 'up' && peer.notReceivingSinceUs !== undefined && !awaitsRejoin(engine.node);
     if (engine.transport.peer === undefined || (peer.presence !== 'never' && !isOneWay)) return undefined;
     const rejections = obstaclesSince(engine.transport, nowUs() - Math.max(options.deadtimeMs, graceMs) * usPerMs);
     return {

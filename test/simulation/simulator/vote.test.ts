@@ -1,6 +1,7 @@
 /** Tests in the simulator that the vote ends up with a node that can serve, while the fault is still there. */
 import { describe, expect, it } from 'vitest';
 import { settingAttribute, sicknessAttribute } from '../../../src/core/health/report.ts';
+import { conditionProblems } from '../../../src/core/node/status/condition.ts';
 import { protectionOf } from '../../../src/core/node/status/protection.ts';
 import { waitOf } from '../../../src/core/node/status/waits.ts';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
@@ -276,17 +277,46 @@ describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
     },
   );
 
-  it('with qnetd, a booted node that has only heard such a survivor waits, and both name the disk', () => {
-    const pair = new Pair('qnetd', mode);
-    pair.idle.crash();
-    act(pair.pass(40).world, ['node2', 'disk-fails']);
-    pair.witnessed().pass(20).witnessed(pair.idle, pair.active).idle.powerOn();
+  describe('with qnetd, a booted node that has only heard such a survivor', () => {
     const wait = ({ daemon }: Machine) => waitOf(daemon!.engine.node, daemon!.engine.node.groups[0]!)!;
-    expect(pair.pass(45).servers).toEqual([]);
-    for (const machine of pair.world.machines) expect(wait(machine).reason).toMatch(/disk/);
-    expect(protection(pair.idle)).toBe('protection-paused');
-    pair.active.crash();
-    expect(pair.pass(60).servers).toEqual([]);
-    expect(wait(pair.idle).remedy).toContain('confirm-off node2');
+    const pairWithPausedSurvivor = (): Pair => {
+      const pair = new Pair('qnetd', mode);
+      pair.idle.crash();
+      act(pair.pass(40).world, ['node2', 'disk-fails']);
+      pair.witnessed().pass(20).witnessed(pair.idle, pair.active).idle.powerOn();
+      expect(pair.pass(45).servers).toEqual([]);
+      return pair;
+    };
+
+    it('waits, and both nodes name the disk', () => {
+      const { idle, active } = pairWithPausedSurvivor();
+      expect(wait(active).remedy).toContain('repair the disk');
+      expect(wait(idle).reason).toBe('node2 cannot rejoin until it can write to its disk');
+      expect(wait(idle).remedy).toContain('Repair that disk, or power node2 off');
+      expect(protection(idle)).toBe('protection-paused');
+      expect(conditionProblems(idle.daemon!.engine.node).at(-1)?.problem.code).toBe('condition-peer-paused');
+    });
+
+    it.each<[string, (pair: Pair) => unknown]>([
+      ['keeps running', () => {}],
+      ['crashes', (pair) => [pair.idle.killDaemon(), pair.pass(0.5).start(pair.idle)]],
+      ['stalls', (pair) => [pair.idle.freeze(), pair.pass(5).idle.thaw()]],
+    ])('still waits after the loss of that peer, if its daemon %s', (_what, disturb) => {
+      const pair = pairWithPausedSurvivor();
+      pair.active.crash();
+      disturb(pair);
+      expect(pair.pass(60).servers).toEqual([]);
+      expect(wait(pair.idle).remedy).toContain('confirm-off node2');
+    });
   });
+});
+
+it('a booted node recognizes a peer that cannot rejoin and runs unmanaged resources, and leaves them there', () => {
+  const pair = new Pair('etcd', 'crm');
+  const { idle, active } = pair.commit('maintenance-mode', pair.idle, pair.active);
+  act(pair.world, ['node2', 'disk-fails']);
+  pair.witnessed().idle.crash();
+  pair.pass(15).witnessed(idle, active).idle.powerOn();
+  expect(pair.pass(45).servers).toEqual(['node2']);
+  expect(conditionProblems(idle.daemon!.engine.node).at(-1)?.problem.code).toBe('condition-peer-paused');
 });

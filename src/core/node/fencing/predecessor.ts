@@ -15,6 +15,7 @@
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { HostHello } from '../agents.ts';
 import type { NodeEvent } from '../events.ts';
+import { hasOnlyHeardPeer, isLinkOneWay } from '../membership/one-way-link.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
@@ -122,6 +123,8 @@ export function recordContact(state: NodeState): void {
 function contactOf(state: NodeState): PeerContact | undefined {
   const { peer, fencing } = state;
   if (!needsProof(state) || peer.presence === 'left') return undefined;
+  // The first keepalive always precedes the first report, so only a lasting lack of reports counts.
+  if (hasOnlyHeardPeer(state) && (peer.presence !== 'up' || isLinkOneWay(state))) return undefined;
   const { inherited } = fencing;
   const deadtimeMs = inherited?.deadtimeMs ?? peer.deadtimeMs;
   const sbd = lastSbdAnnouncement(state);

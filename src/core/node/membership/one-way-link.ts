@@ -48,6 +48,17 @@ export function awaitsRejoin(state: NodeState): boolean {
   );
 }
 
+/**
+ * A node that has only heard its peer may have older data. A witness without state cannot tell, so for such a witness
+ * that node still counts as one that has booted alone.
+ */
+export const hasOnlyHeardPeer = ({ peer, options }: NodeState): boolean =>
+  options.witness?.keepsState === false && peer.lastHeardUs > 0 && peer.reportUs === 0;
+
+/** Returns whether a daemon of this boot has had the contact that lets this node claim the vote without waiting. */
+export const hasMetPeer = (state: NodeState): boolean =>
+  (state.fencing.peerSeen || state.fencing.inherited !== undefined) && !hasOnlyHeardPeer(state);
+
 export function reportsUnexpectedGroup(state: NodeState): boolean {
   const expected = new Set(unmanagedAtPeer(state));
   return state.peer.latestReport?.groups.some(({ key, ownership }) => isHeld(ownership) && !expected.has(key)) === true;

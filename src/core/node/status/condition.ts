@@ -231,8 +231,9 @@ function peerProblem(state: NodeState): ConditionProblem | undefined {
   if (peer.presence === 'never')
     return because(state.fencing.inherited === undefined ? 'condition-peer-never' : 'condition-peer-lost');
   if (peer.presence === 'silent') return because('condition-peer-dead');
+  if (awaitsRejoin(state)) return because('condition-peer-paused');
   // The peer is heard, but does not receive our packets.
-  if (peer.notReceivingSinceUs !== undefined && !awaitsRejoin(state)) return because('condition-peer-deaf');
+  if (peer.notReceivingSinceUs !== undefined) return because('condition-peer-deaf');
   const joined = stageOf(state) === 'member' && (isHeartbeat3Peer(state) || peer.report?.stage === 'member');
   return joined ? undefined : because('condition-joining');
 }

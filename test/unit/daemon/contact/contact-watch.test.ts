@@ -91,6 +91,14 @@ it('a node whose packets are lost names the direction', async () => {
   expect((await watch(node1)).text()).toContain('only from node2 to node1');
 });
 
+it('does not blame the network for a peer that cannot rejoin', async () => {
+  const [node1] = await bootPair();
+  const { peer } = node1.engine.node;
+  const latestReport = { ...peer.latestReport!, stage: 'paused' as const, ackGeneration: 0, groups: [] };
+  const node = { ...node1.engine.node, peer: { ...peer, notReceivingSinceUs: 1, latestReport } };
+  expect((await watch({ ...node1, engine: { ...node1.engine, node } })).text()).toBeUndefined();
+});
+
 it('logs a cause once, forgets the evidence with the links, and ends when the nodes meet', async () => {
   const cable = createCable();
   const node = createFakeDaemon('node1', { cable });
