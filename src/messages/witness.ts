@@ -155,7 +155,7 @@ export const witnessMessages: MessageTable = {
     advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
   },
   'protection-alone-asking': {
-    what: "{peer} is not heard, and {self} does not have the witness's vote. After a boot, a node asks for it when initdead has passed, and asks corosync-qnetd only after it has seen its peer.",
+    what: "{peer} is not heard, and {self} does not have the witness's vote. After a boot, a node asks for it when initdead has passed, and asks corosync-qnetd only after the nodes have been in contact in both directions.",
     advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
   },
   'protection-alone-abstains': {

@@ -10,7 +10,7 @@ import { skipsDeviceWait } from './fencing/device-wait.ts';
 import { acceptsUnenforced } from './fencing/witness.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { isKnownToRun, staysRunning } from './groups/maintenance.ts';
-import { hasMetPeer } from './membership/one-way-link.ts';
+import { hasOnlyHeardPeer } from './membership/one-way-link.ts';
 import { hasWaitedForPeer, isPeerUnresponsive } from './membership/unresponsive-peer.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { isCutOff, servedHere } from './ping/carrier-view.ts';
@@ -35,7 +35,8 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     isPeerLeaving: peer.report?.stage === 'leaving' || peer.report?.stage === 'left',
     isPeerUnresponsive: isPeerUnresponsive(state),
     peerConfirmedOffBy: proof === 'witness' ? undefined : proof,
-    hasSeenPeer: hasMetPeer(state) || peer.presence === 'left',
+    hasSeenPeer:
+      fencing.peerSeen || fencing.inherited !== undefined || (peer.presence === 'left' && !hasOnlyHeardPeer(state)),
     hasWaitedForPeer: hasWaitedForPeer(state),
     waitsForAll: options.fencing?.waitForAll !== false,
     isLeaving: stageOf(state) === 'leaving' || stageOf(state) === 'left',

@@ -8,7 +8,6 @@ import { fencePhaseOf } from '../../core/node/fencing/fencing-state.ts';
 import { isFencingSuspended } from '../../core/node/fencing/maintenance.ts';
 import { hasEnabledDevices } from '../../core/node/fencing/policy.ts';
 import { fencesUnheardPeer } from '../../core/node/fencing/unheard-peer.ts';
-import { hasMetPeer } from '../../core/node/membership/one-way-link.ts';
 import { hasWaitedForPeer } from '../../core/node/membership/unresponsive-peer.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../../core/node/state.ts';
 import { describeLine } from '../../messages/catalogue.ts';
@@ -39,12 +38,12 @@ export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<Statu
 }
 
 /** With a witness, the node asks for its vote if the witness can decide, and otherwise needs an operator. */
-function stepWithWitness(node: NodeState): 'witness' | 'operator' | undefined {
-  const { options, lease } = node;
+function stepWithWitness({ options, lease, fencing }: NodeState): 'witness' | 'operator' | undefined {
   if (options.witness === undefined) return undefined;
   if (lease === undefined) return hasEnabledDevices(options) ? undefined : 'operator';
+  const hasSeenPeer = fencing.peerSeen || fencing.inherited !== undefined;
   const canDecide = options.witness.keepsState || options.fencing?.waitForAll === false;
-  return canDecide || hasMetPeer(node) || lease.hasVote ? 'witness' : 'operator';
+  return canDecide || hasSeenPeer || lease.hasVote ? 'witness' : 'operator';
 }
 
 /** Returns what follows the wait. `needsProof` means that a takeover requires fencing or an operator's confirmation. */

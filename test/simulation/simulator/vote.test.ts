@@ -279,12 +279,13 @@ describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
 
   describe('with qnetd, a booted node that has only heard such a survivor', () => {
     const wait = ({ daemon }: Machine) => waitOf(daemon!.engine.node, daemon!.engine.node.groups[0]!)!;
-    const pairWithPausedSurvivor = (): Pair => {
+    const pairWithPausedSurvivor = (seconds = 45): Pair => {
       const pair = new Pair('qnetd', mode);
       pair.idle.crash();
       act(pair.pass(40).world, ['node2', 'disk-fails']);
       pair.witnessed().pass(20).witnessed(pair.idle, pair.active).idle.powerOn();
-      expect(pair.pass(45).servers).toEqual([]);
+      while (pair.idle.daemon?.engine.node.peer.presence !== 'up') pair.pass(0.1);
+      expect(pair.pass(seconds).servers).toEqual([]);
       return pair;
     };
 
@@ -308,6 +309,30 @@ describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
       expect(pair.pass(60).servers).toEqual([]);
       expect(wait(pair.idle).remedy).toContain('confirm-off node2');
     });
+
+    it('still waits if both daemons fail right after the first keepalive', () => {
+      const pair = pairWithPausedSurvivor(1);
+      pair.active.crash();
+      pair.idle.killDaemon();
+      expect(pair.pass(0.5).start(pair.idle).pass(60).servers).toEqual([]);
+    });
+
+    it('still waits after a clean shutdown of that peer, also after its own restart', () => {
+      const pair = pairWithPausedSurvivor();
+      pair.active.daemon!.requestStop();
+      expect(pair.pass(60).servers).toEqual([]);
+      expect(wait(pair.idle).remedy).toContain('confirm-off node2');
+      expect(pair.restart(pair.idle).pass(60).servers).toEqual([]);
+    });
+  });
+
+  it('with qnetd, a restarted daemon that hears a paused peer keeps the contact of its predecessor', () => {
+    const pair = new Pair('qnetd', mode);
+    const { idle, active } = pair;
+    act(pair.world, ['node2', 'disk-fails']);
+    pair.witnessed().heard().pass(15).idle.killDaemon();
+    pair.pass(0.5).start(idle).heard(idle, active).pass(5).active.crash();
+    expect(pair.witnessed(idle).pass(60).servers).toEqual(['node1']);
   });
 });
 

@@ -15,7 +15,7 @@
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { HostHello } from '../agents.ts';
 import type { NodeEvent } from '../events.ts';
-import { hasOnlyHeardPeer, isLinkOneWay } from '../membership/one-way-link.ts';
+import { hasOnlyHeardPeer } from '../membership/one-way-link.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
@@ -109,8 +109,7 @@ export const lastPeerGeneration = ({ peer, fencing }: NodeState): number =>
 
 /** Writes the record if it has changed. Called at the end of a step; nothing waits for the write. */
 export function recordContact(state: NodeState): void {
-  const departure = departureOf(state);
-  const content = departure === undefined ? recordOf(contactOf(state)) : JSON.stringify({ departure });
+  const content = hasOnlyHeardPeer(state) ? noContact : recordOf(state);
   if (content === state.fencing.contactRecorded) return;
   state.fencing.contactRecorded = content;
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: peerContactFile, content });
@@ -123,8 +122,6 @@ export function recordContact(state: NodeState): void {
 function contactOf(state: NodeState): PeerContact | undefined {
   const { peer, fencing } = state;
   if (!needsProof(state) || peer.presence === 'left') return undefined;
-  // The first keepalive always precedes the first report, so only a lasting lack of reports counts.
-  if (hasOnlyHeardPeer(state) && (peer.presence !== 'up' || isLinkOneWay(state))) return undefined;
   const { inherited } = fencing;
   const deadtimeMs = inherited?.deadtimeMs ?? peer.deadtimeMs;
   const sbd = lastSbdAnnouncement(state);
@@ -154,5 +151,9 @@ function contactOf(state: NodeState): PeerContact | undefined {
 /** A leaving peer is not recorded, because its last message (`shutdone`) may arrive while no daemon runs here. */
 const isLeaving = ({ peer }: NodeState): boolean => peer.report?.stage === 'leaving' || peer.report?.stage === 'left';
 
-const recordOf = (contact: PeerContact | undefined): string =>
-  contact === undefined ? noContact : JSON.stringify({ contact });
+function recordOf(state: NodeState): string {
+  const departure = departureOf(state);
+  if (departure !== undefined) return JSON.stringify({ departure });
+  const contact = contactOf(state);
+  return contact === undefined ? noContact : JSON.stringify({ contact });
+}

@@ -33,7 +33,7 @@ import type { Report } from '../ownership/report-state.ts';
 import { addUnmanagedIn, noteUnmanagedIn, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
-import { readPeerVisibility } from './one-way-link.ts';
+import { meetsByReport, readPeerVisibility } from './one-way-link.ts';
 import { sendToMembership } from './stage.ts';
 import { isRefusedHere } from './stale-incarnation.ts';
 
@@ -58,7 +58,8 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   // An earlier reason to fence it has lapsed too, until its next report gives one: S6 (no fencing without a reason).
   state.fencing.mustFencePeer = false;
   // From now on, a silence of the peer is a failure that may be fenced, and not just a peer that has yet to boot.
-  state.fencing.peerSeen = true;
+  state.fencing.peerSeen ||=
+    !meetsByReport(state) || state.fencing.inherited !== undefined || isDepartureInherited(state);
   // What the previous daemon knew about the peer is superseded.
   state.fencing.inherited = undefined;
   peer.generation = event.generation;
@@ -160,6 +161,7 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
   }
   // A Heartbeat 3 peer sends no report. haresources/heartbeat3 derives one from its messages.
   if (!isHeartbeat3Peer(state)) readReport(state, event);
+  if (meetsByReport(state) && (peer.fresh || isHeartbeat3Peer(state))) state.fencing.peerSeen = true;
   return true;
 }
 

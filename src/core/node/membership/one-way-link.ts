@@ -49,15 +49,14 @@ export function awaitsRejoin(state: NodeState): boolean {
 }
 
 /**
- * A node that has only heard its peer may have older data. A witness without state cannot tell, so for such a witness
- * that node still counts as one that has booted alone.
+ * A node that has only heard its peer may have older data, and a witness without state cannot tell. With such a witness,
+ * a node therefore counts as having booted alone until a current report of the peer arrives.
  */
-export const hasOnlyHeardPeer = ({ peer, options }: NodeState): boolean =>
-  options.witness?.keepsState === false && peer.lastHeardUs > 0 && peer.reportUs === 0;
+export const meetsByReport = ({ options }: NodeState): boolean => options.witness?.keepsState === false;
 
-/** Returns whether a daemon of this boot has had the contact that lets this node claim the vote without waiting. */
-export const hasMetPeer = (state: NodeState): boolean =>
-  (state.fencing.peerSeen || state.fencing.inherited !== undefined) && !hasOnlyHeardPeer(state);
+/** The UUID is empty until this daemon has heard the peer. */
+export const hasOnlyHeardPeer = (state: NodeState): boolean =>
+  meetsByReport(state) && state.peer.uuid !== '' && !state.fencing.peerSeen;
 
 export function reportsUnexpectedGroup(state: NodeState): boolean {
   const expected = new Set(unmanagedAtPeer(state));
