@@ -34,7 +34,7 @@ const freeMoves: number = 2;
 
 /** The commands of docs/operate/recovery.md, and those that end an alarm, an interrupted procedure or the wait of a volume. */
 const remedies: RegExp =
-  /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split|volume promote)|crm resource (?:cleanup|clear))((?: [\w.:/-]+)*)"/g;
+  /"(pairbeat (?:confirm-off|online|maintenance off|cleanup|resume|acknowledge-split|volume (?:promote|discard))|crm resource (?:cleanup|clear))((?: [\w.:/-]+)*)"/g;
 
 /** An edit is held if its service fails soon after the copy, or its host was sick. The edits of a round are right. */
 const heldEdit: RegExp =
@@ -58,6 +58,8 @@ export class Judge {
   readonly #observer: Observer;
   readonly #actions: Actions;
   readonly #boundMs: number;
+  /** The judge has forced the promotion of this host's volume, and so has given up the other copy. */
+  #promoted: AnyHost | undefined;
 
   constructor(pair: RandomPair, observer: Observer, actions: Actions) {
     this.#pair = pair;
@@ -236,10 +238,12 @@ export class Judge {
       const status = (
         await host.run(['pairbeat', 'status'], { timeoutMs: 20_000 * this.#pair.slowness })
       ).stdout.replace(/\s+/g, ' ');
-      const named = commandsIn(status).find(isPermitted);
+      const mayDiscard = this.#promoted !== undefined && this.#promoted !== host;
+      const named = commandsIn(status).find((one) => (one.includes('volume discard') ? mayDiscard : isPermitted(one)));
       if (named === undefined) continue;
       const argv = named.split(' ');
       if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peerOf(this.#pair, host));
+      if (argv[2] === 'promote') this.#promoted = host;
       const needsConsent = ['confirm-off', 'resume', 'files', 'volume'].includes(argv[1]!) && !argv.includes('--yes');
       const { code, stderr } = await host.run(needsConsent ? [...argv, '--yes'] : argv, { timeoutMs: this.#boundMs });
       const said = stderr.replace(/\s+/g, ' ').slice(0, 300);
