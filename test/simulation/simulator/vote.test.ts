@@ -326,6 +326,21 @@ describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
     });
   });
 
+  it.each(['crashes', 'shuts down'])(
+    'with qnetd, a booted node that got reports but no lease waits if the survivor %s',
+    (how) => {
+      const pair = new Pair('qnetd', mode);
+      const { idle, active } = pair;
+      idle.crash();
+      pair.pass(40).heard(idle).idle.powerOn();
+      act(pair.pass(6).world, ['node2', 'disk-fails']);
+      pair.witnessed(idle).pass(20).heard(idle, active).pass(10);
+      if (how === 'crashes') active.crash();
+      else active.daemon!.requestStop();
+      expect(pair.pass(60).servers).toEqual([]);
+    },
+  );
+
   it('with qnetd, a restarted daemon that hears a paused peer keeps the contact of its predecessor', () => {
     const pair = new Pair('qnetd', mode);
     const { idle, active } = pair;

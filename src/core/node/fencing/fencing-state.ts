@@ -107,7 +107,7 @@ export interface FencingState {
   recorded: string;
   /**
    * This daemon, or a previous one of this boot, has heard the peer. So S7 (a booting node waits for its peer) no
-   * longer applies. With qnetd, hearing is not enough (`meetsByReport`).
+   * longer applies. With qnetd, hearing is not enough (`needsFullContact`).
    */
   peerSeen: boolean;
   /** The peer as the previous daemon knew it, until this daemon hears it (predecessor.ts). */

@@ -33,7 +33,7 @@ import type { Report } from '../ownership/report-state.ts';
 import { addUnmanagedIn, noteUnmanagedIn, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
-import { meetsByReport, readPeerVisibility } from './one-way-link.ts';
+import { needsFullContact, readPeerVisibility } from './one-way-link.ts';
 import { sendToMembership } from './stage.ts';
 import { isRefusedHere } from './stale-incarnation.ts';
 
@@ -59,7 +59,7 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   state.fencing.mustFencePeer = false;
   // From now on, a silence of the peer is a failure that may be fenced, and not just a peer that has yet to boot.
   state.fencing.peerSeen ||=
-    !meetsByReport(state) || state.fencing.inherited !== undefined || isDepartureInherited(state);
+    !needsFullContact(state) || state.fencing.inherited !== undefined || isDepartureInherited(state);
   // What the previous daemon knew about the peer is superseded.
   state.fencing.inherited = undefined;
   peer.generation = event.generation;
@@ -161,7 +161,6 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
   }
   // A Heartbeat 3 peer sends no report. haresources/heartbeat3 derives one from its messages.
   if (!isHeartbeat3Peer(state)) readReport(state, event);
-  if (meetsByReport(state) && (peer.fresh || isHeartbeat3Peer(state))) state.fencing.peerSeen = true;
   return true;
 }
 
@@ -191,8 +190,11 @@ export function peerLeft(state: NodeState, shutdone: Message): boolean {
  * that runs agents, must be connected (`hostReady`).
  */
 export function settleMembership(state: NodeState): void {
-  if (stageOf(state) !== 'joining' || !state.hostReady) return;
   const { peer } = state;
+  // With a witness, a peer that is up also grants the first lease.
+  const isReady = peer.fresh && peer.report !== undefined && state.lease?.isValid !== false;
+  if (needsFullContact(state) && peer.presence === 'up' && isReady) state.fencing.peerSeen = true;
+  if (stageOf(state) !== 'joining' || !state.hostReady) return;
   const waited = state.nowUs >= waitsUntilUs(state);
   // A confirmation that the peer is off, by an administrator or a device, ends the wait.
   const { proof } = state.fencing;
@@ -202,8 +204,6 @@ export function settleMembership(state: NodeState): void {
     if (waited || hasListenedInVain(state)) join(state);
     return;
   }
-  // With a witness, a peer that is up also grants the first lease.
-  const isReady = peer.fresh && peer.report !== undefined && state.lease?.isValid !== false;
   const known = peer.presence === 'up' ? isReady : peer.presence !== 'never' || waited;
   if (known) join(state);
 }
