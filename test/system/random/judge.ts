@@ -206,8 +206,11 @@ export class Judge {
       this.#actions.hasCutLinks &&
       this.#pair.plan.protection !== 'etcd' &&
       this.#observer.lastHealthyMs < this.#actions.bothBootedMs;
+    // Without the peer's lease, the watchdog of a killed agent host may expire, and qnetd lets no host boot alone.
+    const isReset = this.#pair.plan.protection === 'qnetd' && this.#actions.cards.includes(cards['killed-processes']!);
     // A host that has had a fault of its own may lack the right to serve without its peer.
-    const mayWait = (struck.size === 2 && this.#actions.hasAbsentHost) || bootAlone || this.#actions.mayWait;
+    const lacksRight = (struck.size === 2 || isReset) && this.#actions.hasAbsentHost;
+    const mayWait = lacksRight || bootAlone || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.
     const isTakeoverSlow = this.#actions.hasAbsentHost && this.#actions.cards.includes(cards['restart-in-place']!);
     const delayMs = isTakeoverSlow ? restartGraceMs * (this.#pair.witness ? 2 : 1) : 0;
