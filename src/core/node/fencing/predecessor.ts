@@ -15,13 +15,13 @@
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { HostHello } from '../agents.ts';
 import type { NodeEvent } from '../events.ts';
-import { hasOnlyHeardPeer } from '../membership/one-way-link.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
 import { departureOf } from './departure.ts';
 import { noContact, type PeerContact, type Predecessor, peerContactFile } from './predecessor-state.ts';
 import { lastSbdAnnouncement } from './sbd.ts';
+import { hasOnlyHeardPeer } from './unheard-peer.ts';
 
 /**
  * A pending fencing expires this long after its last attempt. After that an operator may have told the peer to take

@@ -11,6 +11,16 @@ import type { NodeState } from '../state.ts';
 import type { SeenPower } from './fencing-state.ts';
 import { needsDeviceAfterLease } from './unenforced-peer.ts';
 
+/**
+ * A node that has only heard its peer may have older data, and a witness without state cannot tell. With such a witness,
+ * a node therefore counts as having booted alone until it has the peer's current report and a lease.
+ */
+export const needsFullContact = ({ options }: NodeState): boolean => options.witness?.keepsState === false;
+
+/** The UUID is empty until this daemon has heard the peer. */
+export const hasOnlyHeardPeer = (state: NodeState): boolean =>
+  needsFullContact(state) && state.peer.uuid !== '' && !state.fencing.peerSeen;
+
 /** Whether the peer is fenced when the wait for it is over. Otherwise this node waits without a limit. */
 export function fencesUnheardPeer(state: NodeState): boolean {
   const { fencing, options } = state;

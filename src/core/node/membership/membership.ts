@@ -25,7 +25,7 @@ import { readPhysical } from '../fencing/device-wait.ts';
 import { endOrderOnPeerReturn } from '../fencing/order.ts';
 import { readFencingRule } from '../fencing/pair-rule.ts';
 import { forgetSbdAnnouncement } from '../fencing/sbd.ts';
-import { hasListenedInVain } from '../fencing/unheard-peer.ts';
+import { hasListenedInVain, needsFullContact } from '../fencing/unheard-peer.ts';
 import { resetFencing } from '../fencing/workflow.ts';
 import { forgetPeerReports, peerStatementOf } from '../ownership/facts.ts';
 import { decodeReport } from '../ownership/report.ts';
@@ -33,7 +33,7 @@ import type { Report } from '../ownership/report-state.ts';
 import { addUnmanagedIn, noteUnmanagedIn, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
-import { needsFullContact, readPeerVisibility } from './one-way-link.ts';
+import { readPeerVisibility } from './one-way-link.ts';
 import { sendToMembership } from './stage.ts';
 import { isRefusedHere } from './stale-incarnation.ts';
 

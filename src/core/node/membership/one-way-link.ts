@@ -48,16 +48,6 @@ export function awaitsRejoin(state: NodeState): boolean {
   );
 }
 
-/**
- * A node that has only heard its peer may have older data, and a witness without state cannot tell. With such a witness,
- * a node therefore counts as having booted alone until it has the peer's current report and a lease.
- */
-export const needsFullContact = ({ options }: NodeState): boolean => options.witness?.keepsState === false;
-
-/** The UUID is empty until this daemon has heard the peer. */
-export const hasOnlyHeardPeer = (state: NodeState): boolean =>
-  needsFullContact(state) && state.peer.uuid !== '' && !state.fencing.peerSeen;
-
 export function reportsUnexpectedGroup(state: NodeState): boolean {
   const expected = new Set(unmanagedAtPeer(state));
   return state.peer.latestReport?.groups.some(({ key, ownership }) => isHeld(ownership) && !expected.has(key)) === true;
