@@ -11,6 +11,7 @@ import type { LeaseRecord } from './record.ts';
 import { isWatchdogWeakened } from './reliance.ts';
 import { hasUnknownExemption, isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
 import { isActiveNode, isTogether } from './turn.ts';
+import { asksForVote } from './witness-request.ts';
 
 /** Returns whether this node tells the peer that it may use this node's vote. */
 export function isOffering(state: LeaseState): boolean {
@@ -48,11 +49,18 @@ function shouldCede(step: LeaseStep): boolean {
   // During a fallback, the peer needs the vote until it is free, which a hung disk here can delay.
   const isPeerStillBound = state.record.awayWitness !== undefined && !flags.includes('free');
   if ((state.exchange.terms === undefined && !isPeerStillBound) || facts.isPeerLeaving) return false;
-  if (facts.isLeaving) return facts.serves === 0;
+  if (facts.isLeaving) return facts.serves === 0 && !hasClaimedSinceGrant(step);
   // The witness is also of no use to the peer while it names this node, which cannot reach it to release the vote.
   const isBlocked = flags.includes('outvoted') && !hasUnknownExemption(step);
   const isWitnessLost = state.witness.problem !== undefined && (flags.includes('noWitness') || isBlocked);
   return isWitnessLost === true && !isActiveNode(step);
+}
+
+/** The peer may then never read the offer. If etcd named this node, neither of them could use the vote. */
+function hasClaimedSinceGrant({ state: { witness, exchange }, facts }: LeaseStep): boolean {
+  const latest = witness.pending ?? witness.last;
+  if (facts.witness?.keepsState !== true || latest === undefined) return false;
+  return asksForVote(latest.request) && latest.askedUs > exchange.grantedUs;
 }
 
 /** Takes or returns the peer's vote, and ends this node's cession if the peer has read the recall and returned it. */

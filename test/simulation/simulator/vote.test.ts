@@ -229,6 +229,13 @@ it('does not rely on qnetd or a ceded vote after a long stop, in which the peer 
 });
 
 describe.each(modes)('etcd still names a former survivor in %s mode', (mode) => {
+  it.each([2.5, 3])('that was restarted %s s after it last heard its peer, and so has ceded nothing', (seconds) => {
+    const pair = new Pair('etcd', mode);
+    pair.heard(pair.active).pass(seconds).restart(pair.active);
+    expect(pair.pass(30).servers).toHaveLength(1);
+    pair.expectReunion();
+  });
+
   it('and is corrected by the node to which it has ceded its vote', () => {
     const pair = new Pair('etcd', mode);
     pair.stop(pair.idle).pass(3).witnessed().start(pair.idle).pass(15).stop(pair.active);
