@@ -135,7 +135,8 @@ describe('the gate', () => {
     commitAndTag(checkout);
     expect(await run('gate', both)).toEqual(ended(1, '', 'blocks the release'));
     commit('test/fix.ts');
-    expect(await run('gate', both)).toEqual(ended(0, 'a', 'first in "test"'));
+    expect(await run('gate', both)).toEqual(ended(0, 'a', 'The suite a failed on'));
+    expect(await run('gate', both)).toEqual(ended(0, '', 'first in "test"'));
   });
 
   it.each([

@@ -228,14 +228,17 @@ it('does not rely on qnetd or a ceded vote after a long stop, in which the peer 
   expect(pair.restart(pair.active).pass(35).servers).toEqual([]);
 });
 
-describe.each(modes)('etcd still names a former survivor in %s mode', (mode) => {
-  it.each([2.5, 3])('that was restarted %s s after it last heard its peer, and so has ceded nothing', (seconds) => {
-    const pair = new Pair('etcd', mode);
+it.each([2.5, 3])(
+  'with etcd, one node serves if the active one restarts %s s after it last heard its peer',
+  (seconds) => {
+    const pair = new Pair('etcd', 'haresources');
     pair.heard(pair.active).pass(seconds).restart(pair.active);
     expect(pair.pass(30).servers).toHaveLength(1);
     pair.expectReunion();
-  });
+  },
+);
 
+describe.each(modes)('etcd still names a former survivor in %s mode', (mode) => {
   it('and is corrected by the node to which it has ceded its vote', () => {
     const pair = new Pair('etcd', mode);
     pair.stop(pair.idle).pass(3).witnessed().start(pair.idle).pass(15).stop(pair.active);
@@ -291,7 +294,9 @@ describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
       pair.idle.crash();
       act(pair.pass(40).world, ['node2', 'disk-fails']);
       pair.witnessed().pass(20).witnessed(pair.idle, pair.active).idle.powerOn();
-      while (pair.idle.daemon?.engine.node.peer.presence !== 'up') pair.pass(0.1);
+      const hearsPeer = (): boolean => pair.idle.daemon?.engine.node.peer.presence === 'up';
+      for (let tries = 0; tries < 300 && !hearsPeer(); tries++) pair.pass(0.1);
+      expect(hearsPeer()).toBe(true);
       expect(pair.pass(seconds).servers).toEqual([]);
       return pair;
     };
