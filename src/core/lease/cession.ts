@@ -6,13 +6,11 @@
  * A cession is a promise, on disk, neither to use the witness's vote nor to take over. It ends only when the peer has
  * confirmed that it no longer relies on it.
  */
-import type { Microseconds } from '../base/types.ts';
 import type { LeaseMessage } from './message.ts';
 import type { LeaseRecord } from './record.ts';
 import { isWatchdogWeakened } from './reliance.ts';
 import { hasUnknownExemption, isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
 import { isActiveNode, isTogether } from './turn.ts';
-import { asksForVote } from './witness-request.ts';
 
 /** Returns whether this node tells the peer that it may use this node's vote. */
 export function isOffering(state: LeaseState): boolean {
@@ -50,19 +48,11 @@ function shouldCede(step: LeaseStep): boolean {
   // During a fallback, the peer needs the vote until it is free, which a hung disk here can delay.
   const isPeerStillBound = state.record.awayWitness !== undefined && !flags.includes('free');
   if ((state.exchange.terms === undefined && !isPeerStillBound) || facts.isPeerLeaving) return false;
-  // A peer that has not answered since a claim may never read the offer. etcd would name this node, and both would wait.
-  if (facts.isLeaving) return facts.serves === 0 && (claimedAtEtcdUs(step) ?? 0) <= state.exchange.grantedUs;
+  if (facts.isLeaving) return facts.serves === 0;
   // The witness is also of no use to the peer while it names this node, which cannot reach it to release the vote.
   const isBlocked = flags.includes('outvoted') && !hasUnknownExemption(step);
   const isWitnessLost = state.witness.problem !== undefined && (flags.includes('noWitness') || isBlocked);
   return isWitnessLost === true && !isActiveNode(step);
-}
-
-/** Returns when this node sent its latest request to etcd, if that request asked for the vote. */
-export function claimedAtEtcdUs({ state: { witness }, facts }: LeaseStep): Microseconds | undefined {
-  const latest = witness.pending ?? witness.last;
-  const isClaim = facts.witness?.keepsState === true && latest !== undefined && asksForVote(latest.request);
-  return isClaim ? latest.askedUs : undefined;
 }
 
 /** Takes or returns the peer's vote, and ends this node's cession if the peer has read the recall and returned it. */

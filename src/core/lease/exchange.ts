@@ -7,7 +7,7 @@
 import { compareText, usPerMs } from '../base/types.ts';
 import type { Message } from '../transport/codec/message.ts';
 import { termsAgreed } from './binding.ts';
-import { claimedAtEtcdUs, isOffering, mayHoldCession, readCession } from './cession.ts';
+import { isOffering, mayHoldCession, readCession } from './cession.ts';
 import { fallbackFlags } from './fallback.ts';
 import {
   decodeLeaseMessage,
@@ -22,6 +22,7 @@ import { sourceStatement } from './source.ts';
 import { extendLease, isOnDisk, type LeaseStep, timingOf, wakeAt } from './state.ts';
 import { takeoverAbility } from './takeover.ts';
 import { encodeTerms, type LeaseTerms, waitMsOf } from './terms.ts';
+import { asksForVote } from './witness-request.ts';
 
 /** The node that begins an exchange gets a reply, and answers that reply. */
 const repliesPerExchange = 2;
@@ -104,7 +105,8 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   if (isOnDisk(state, (stored) => encodeTerms(stored.peerTerms) === peerTerms && stored.promiseMs >= waitMs))
     flags.push('stored');
   if (state.witness.vote !== undefined) flags.push('votes');
-  if (claimedAtEtcdUs(step) !== undefined) flags.push('claims');
+  const latest = state.witness.pending ?? state.witness.last;
+  if (facts.witness?.keepsState === true && latest !== undefined && asksForVote(latest.request)) flags.push('claims');
   if (isOffering(state)) flags.push('cedes');
   if (mayHoldCession(step)) flags.push('holdsCession');
   if (state.witness.problem !== undefined) flags.push('noWitness');

@@ -96,6 +96,8 @@ export interface WitnessState {
   pending: { readonly id: number; readonly request: WitnessRequest; readonly askedUs: Microseconds } | undefined;
   nextId: number;
   last: { readonly request: WitnessRequest; readonly askedUs: Microseconds } | undefined;
+  /** When this node last began to ask for the vote, or 0. A repeated claim does not move this time. */
+  claimingSinceUs: Microseconds;
   /** Who had the vote according to the last answer, and how long that answer took. */
   holder: Extract<WitnessAnswer, { ok: true }>['holder'] | undefined;
   answerUs: Microseconds;
@@ -125,6 +127,7 @@ export const createWitnessState = (id: string, nextId: number): WitnessState => 
   pending: undefined,
   nextId,
   last: undefined,
+  claimingSinceUs: 0,
   holder: undefined,
   answerUs: 0,
   observed: undefined,

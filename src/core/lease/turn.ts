@@ -85,5 +85,7 @@ export function firstClaimTimeUs(step: LeaseStep): Microseconds {
 /** Returns whether the peer has renewed this node's lease so recently that the witness is not needed. */
 export function isTogether(step: LeaseStep): boolean {
   const { state, facts } = step;
-  return facts.peerIs !== 'ended' && state.exchange.grantedUs > 0 && state.nowUs < claimTimeUs(step);
+  // The turn becomes later when a node stops serving. That must not undo its claim, of which the peer knows nothing.
+  const hasNewGrant = state.exchange.grantedUs > state.witness.claimingSinceUs;
+  return facts.peerIs !== 'ended' && hasNewGrant && state.nowUs < claimTimeUs(step);
 }

@@ -93,6 +93,7 @@ export function askWitness(step: LeaseStep): void {
   if (nowUs < dueUs) return wakeAt(state, dueUs);
   // A witness without state takes the vote back from a node that does not claim it.
   if (!asksForVote(request) && witness.vote?.isLasting === false) witness.vote = undefined;
+  if (asksForVote(request) && state.exchange.grantedUs >= witness.claimingSinceUs) witness.claimingSinceUs = nowUs;
   witness.pending = { id: witness.nextId++, request, askedUs: nowUs };
   witness.observedByPeer = isWitnessAgreed(step) ? observationOfPeer(step) : undefined;
   const agreedId = request === 'claim' ? chosenId(state.record.source) : replaceableId(step);

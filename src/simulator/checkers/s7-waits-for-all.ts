@@ -5,7 +5,7 @@
  *
  * A restarted daemon inherits the release of its predecessor in two cases: it starts within the peer's deadtime, or the
  * predecessor had lost the peer at most five minutes ago. After a clean stop, the first case needs a peer that was off or
- * had left. After `heartbeat -R`, or a crash with the witness's vote, it allows at least 5 s.
+ * had left, or the witness's vote. After `heartbeat -R`, or with that vote, it allows at least 5 s.
  *
  * `peer.presence` is a node's view of its peer: `never` heard, `up`, `silent` for its deadtime, or `left` cleanly.
  */
@@ -28,6 +28,8 @@ export function createWaitForAllChecker(): Checker {
   const released = new WeakSet<Daemon>();
   /** The daemons that may start resources because a device reported the peer as off. They may not fence yet. */
   const mayStart = new WeakSet<Daemon>();
+  /** The daemons that had the witness's vote at their last step. */
+  const withVote = new WeakSet<Daemon>();
   /** The fence attempts that each daemon began while `wait_for_all` was off. */
   const earlyAttempts = new WeakMap<Daemon, readonly number[]>();
   /**
@@ -49,11 +51,13 @@ export function createWaitForAllChecker(): Checker {
     // The stage `left` means that the predecessor stopped cleanly, and `node.nowUs` is then the time of its last step.
     const knewPeerIsOff =
       node.peer.presence === 'left' || (node.fencing.proof ?? node.fencing.unrecorded) !== undefined;
+    const isPrompt = nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs);
+    if (isPrompt && withVote.has(before)) return true;
     if (stageOf(node) === 'left' || (knewPeerIsOff && before.restart === 'done'))
-      return (wasPending || knewPeerIsOff) && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs);
+      return (wasPending || knewPeerIsOff) && isPrompt;
     // After `heartbeat -R`, the agent host of an idle node may know no last keepalive.
     const hasKnownEnd = before.aliveUs > 0 || before.restart === 'done';
-    if (hasKnownEnd && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs)) return true;
+    if (hasKnownEnd && isPrompt) return true;
     return wasPending || (lastBeatUs > 0 && nowUs - lastBeatUs <= deadtimeUs);
   };
   /** A prompt restart keeps a device's report that the peer was off. The peer may have booted since, but then waits. */
@@ -123,6 +127,8 @@ export function createWaitForAllChecker(): Checker {
       const hasSeenPeer = presence !== 'never' && daemon.machine.history.ofDaemon.hasReceivedDatagram;
       if (hasSeenPeer || isConfirmation || isExcused('S7: the daemon follows one that was released', follows))
         released.add(daemon);
+      if (daemon.machine.history.ofDaemon.hasVote) withVote.add(daemon);
+      else withVote.delete(daemon);
       const isLost = (presence === 'silent' || presence === 'never') && proof === undefined;
       if (isLost && released.has(daemon)) lostUs.set(daemon, daemon.machine.clock());
       // Without a device, no fencing can be pending once the peer's lease has ended.

@@ -57,6 +57,14 @@ class Pair {
     return this;
   }
 
+  /** Stops within 0.1 ms of the condition, which is less than a packet or a request takes. */
+  until(isMet: () => boolean): this {
+    const endUs = this.world.nowUs + 30_000_000;
+    while (!isMet() && this.world.nowUs < endUs) this.world.runUntil(this.world.nowUs + 100);
+    expect(isMet()).toBe(true);
+    return this;
+  }
+
   /** Lets only the packets of these nodes arrive. */
   heard(...senders: Machine[]): this {
     for (const machine of this.world.machines)
@@ -238,6 +246,44 @@ it.each([2.5, 3])(
   },
 );
 
+it('with qnetd, the winner of a split serves again if it restarts before it has declared its peer lost', () => {
+  const pair = new Pair('qnetd', 'haresources');
+  pair.heard().pass(3.5).active.daemon!.requestStop();
+  expect(pair.pass(0.1).start(pair.active).pass(30).servers).toEqual(['node2']);
+});
+
+it('with qnetd, a survivor serves again after its daemon and its agent host were killed together', () => {
+  const pair = new Pair('qnetd', 'haresources');
+  const { active } = pair;
+  // The daemon inherits nothing, and dies with the vote before its next keepalive and before its peer counts as silent.
+  pair.stop(active).pass(10).start(active).pass(1).idle.crash();
+  pair.until(() => active.daemon!.engine.node.lease?.hasVote === true).pass(0.05);
+  expect(active.daemon!.engine.node.peer.presence).toBe('up');
+  active.killDaemon();
+  active.killHost(0);
+  expect(pair.pass(0.1).start(active).pass(30).servers).toEqual(['node2']);
+});
+
+it('with etcd, one node serves if the active one restarts while its claim is unanswered', () => {
+  const pair = new Pair('etcd', 'haresources');
+  const { active, world } = pair;
+  // A lost answer to an earlier poll would delay the claim.
+  pair.heard(active).until(() => active.daemon!.engine.lease.witness.pending?.request === 'claim');
+  world.witness!.lostAnswers[active.index] = 1;
+  pair.pass(0.1).stop(active);
+  world.witness!.lostAnswers[active.index] = 0;
+  expect(pair.start(active).pass(30).servers).toHaveLength(1);
+  pair.expectReunion();
+});
+
+it('with etcd, one node serves if the active one restarts after a late grant from before its claim', () => {
+  const pair = new Pair('etcd', 'haresources');
+  const { idle, active } = pair;
+  pair.heard(active).pass(2).heard().pass(1.5).heard(idle).pass(0.8).restart(active);
+  expect(pair.pass(35).servers).toHaveLength(1);
+  pair.expectReunion();
+});
+
 describe.each(modes)('etcd still names a former survivor in %s mode', (mode) => {
   it('and is corrected by the node to which it has ceded its vote', () => {
     const pair = new Pair('etcd', mode);
@@ -352,6 +398,19 @@ describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
       expect(pair.pass(60).servers).toEqual([]);
     },
   );
+
+  it('with qnetd, a restarted survivor serves again if the peer that had left is heard once and then fails', () => {
+    const pair = new Pair('qnetd', mode);
+    const { idle, active } = pair;
+    // The peer cannot cede its vote and the witness is away, so only the departure gives the right to claim.
+    idle.disk.faults.fails = 1;
+    pair.witnessed().idle.daemon!.requestStop();
+    pair.until(() => idle.daemon === undefined);
+    idle.disk.faults.fails = 0;
+    pair.restart(active).pass(1).start(idle);
+    pair.until(() => active.daemon!.engine.node.peer.presence === 'up').idle.crash();
+    expect(pair.pass(10).witnessed(active).pass(40).servers).toEqual(['node2']);
+  });
 
   it('with qnetd, a restarted daemon that hears a paused peer keeps the contact of its predecessor', () => {
     const pair = new Pair('qnetd', mode);
