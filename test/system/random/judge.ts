@@ -60,6 +60,7 @@ export class Judge {
   readonly #boundMs: number;
   /** The judge has forced the promotion of this host's volume, and so has given up the other copy. */
   #promoted: AnyHost | undefined;
+  #wasHostReset = false;
 
   constructor(pair: RandomPair, observer: Observer, actions: Actions) {
     this.#pair = pair;
@@ -190,7 +191,10 @@ export class Judge {
   /** The simulated watchdog leaves its host off, and a real one resets it. */
   #switchOn(): void {
     const { disabled } = this.#actions;
-    for (const host of this.#pair.site.hosts) if (!host.hasPower && !disabled.has(host)) void host.powerOn();
+    for (const host of this.#pair.site.hosts.filter((each) => !each.hasPower && !disabled.has(each))) {
+      this.#wasHostReset = true;
+      void host.powerOn();
+    }
   }
 
   async #demand(services: readonly string[], sinceMs: number): Promise<void> {
@@ -206,22 +210,29 @@ export class Judge {
       this.#actions.hasCutLinks &&
       this.#pair.plan.protection !== 'etcd' &&
       this.#observer.lastHealthyMs < this.#actions.bothBootedMs;
-    // Without the peer's lease, the watchdog of a killed agent host may expire, and qnetd lets no host boot alone.
-    const isReset = this.#pair.plan.protection === 'qnetd' && this.#actions.cards.includes(cards['killed-processes']!);
     // A host that has had a fault of its own may lack the right to serve without its peer.
-    const lacksRight = (struck.size === 2 || isReset) && this.#actions.hasAbsentHost;
+    const lacksRight = struck.size === 2 && this.#actions.hasAbsentHost;
     const mayWait = lacksRight || bootAlone || this.#actions.mayWait;
     // Where the pair may wait, the judge does not sit out the bound before it reads the status.
     const isTakeoverSlow = this.#actions.hasAbsentHost && this.#actions.cards.includes(cards['restart-in-place']!);
     const delayMs = isTakeoverSlow ? restartGraceMs * (this.#pair.witness ? 2 : 1) : 0;
     const leftMs = sinceMs + (mayWait ? statusLagMs : this.#boundMs) + delayMs - performance.now();
     if (await within(Math.max(0, leftMs) + 2 * steadyMs, areServed, 200)) return;
-    if (!mayWait) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
+    const isExcused = mayWait || this.#hasBootedAloneAfterKill();
+    if (!isExcused) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
     for (const endMs = performance.now() + this.#boundMs; performance.now() < endMs;) {
       await this.#followStatus(() => true);
       if (await within(10_000, areServed, 200)) return;
     }
-    if (mayWait) this.#violate('outage', `${this.#failing()} did not return after the commands that the status names.`);
+    if (isExcused)
+      this.#violate('outage', `${this.#failing()} did not return after the commands that the status names.`);
+  }
+
+  /** Without the peer's lease, the watchdog of a killed agent host may expire, and qnetd lets no host boot alone. */
+  #hasBootedAloneAfterKill(): boolean {
+    const { hasAbsentHost, cards: played } = this.#actions;
+    const wasKilled = played.includes(cards['killed-processes']!);
+    return this.#pair.plan.protection === 'qnetd' && hasAbsentHost && wasKilled && this.#wasHostReset;
   }
 
   /** An administrator clears failures and ends what he or she has begun. A standby of a procedure must end by itself. */
