@@ -253,7 +253,9 @@ export class Judge {
         await host.run(['pairbeat', 'status'], { timeoutMs: 20_000 * this.#pair.slowness })
       ).stdout.replace(/\s+/g, ' ');
       const mayDiscard = this.#promoted !== undefined && this.#promoted !== host;
-      const named = commandsIn(status).find((one) => (one.includes('volume discard') ? mayDiscard : isPermitted(one)));
+      const forPeer = new RegExp(`on ${peerOf(this.#pair, host).name}, then run "[^"]+" there`, 'g');
+      const commands = commandsIn(status.replace(forPeer, ''));
+      const named = commands.find((one) => (one.includes('volume discard') ? mayDiscard : isPermitted(one)));
       if (named === undefined) continue;
       const argv = named.split(' ');
       if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peerOf(this.#pair, host));
