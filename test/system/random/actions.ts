@@ -34,7 +34,9 @@ export class Actions {
   hasHiddenFault: boolean = false;
   /** Whether a fault lasts that takes a host out of contact. A host that is only unwell can be fenced. */
   hasAbsentHost: boolean = false;
-  hasCutLinks: boolean = false;
+  /** When a lasting fault has cut the links, and by when the pair should have noticed the lasting faults of hosts. */
+  cutMs: number | undefined;
+  hostFaultsNoticedMs: number = 0;
   bothBootedMs: number = 0;
   /** A host that served everything without its peer when a command stopped it, and so has the current data. */
   survivor: AnyHost | undefined;
@@ -69,7 +71,7 @@ export class Actions {
     await Promise.all(this.#repairs.splice(0).map(async (repair) => repair()));
     this.disabled.clear();
     this.hasAbsentHost = false;
-    this.hasCutLinks = false;
+    this.cutMs = undefined;
   }
 
   #notice(seconds: number = 0): void {
@@ -92,7 +94,9 @@ export class Actions {
     if (endsAfterMs === undefined) {
       for (const each of hosts) this.disabled.add(each);
       this.hasAbsentHost ||= hosts.length > 0 && noticeS === undefined;
-      this.hasCutLinks ||= cutsLinks === true;
+      if (cutsLinks) this.cutMs ??= performance.now();
+      if (hosts.length > 0)
+        this.hostFaultsNoticedMs = Math.max(this.hostFaultsNoticedMs, performance.now() + (noticeS ?? 0) * 1000);
       return void this.#repairs.push(() => repair(host, this.#pair));
     }
     await sleep(endsAfterMs);

@@ -207,7 +207,7 @@ export class Judge {
     };
     // Only etcd can tell a node that boots behind cut links that its peer has no newer data.
     const bootAlone =
-      this.#actions.hasCutLinks &&
+      this.#actions.cutMs !== undefined &&
       this.#pair.plan.protection !== 'etcd' &&
       this.#observer.lastHealthyMs < this.#actions.bothBootedMs;
     // A host that has had a fault of its own may lack the right to serve without its peer.
@@ -218,7 +218,7 @@ export class Judge {
     const delayMs = isTakeoverSlow ? restartGraceMs * (this.#pair.witness ? 2 : 1) : 0;
     const leftMs = sinceMs + (mayWait ? statusLagMs : this.#boundMs) + delayMs - performance.now();
     if (await within(Math.max(0, leftMs) + 2 * steadyMs, areServed, 200)) return;
-    const isExcused = mayWait || this.#hasBootedAloneAfterKill();
+    const isExcused = mayWait || this.#hasBootedAloneAfterKill() || this.#mayHaveFaultyWinner();
     if (!isExcused) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
     for (const endMs = performance.now() + this.#boundMs; performance.now() < endMs;) {
       await this.#followStatus(() => true);
@@ -226,6 +226,14 @@ export class Judge {
     }
     if (isExcused)
       this.#violate('outage', `${this.#failing()} did not return after the commands that the status names.`);
+  }
+
+  /** The winner of a split may have newer data, so it keeps the vote despite a fault. qnetd forgets an absent winner. */
+  #mayHaveFaultyWinner(): boolean {
+    const { cutMs, hostFaultsNoticedMs, hasAbsentHost } = this.#actions;
+    const { protection } = this.#pair.plan;
+    const keepsVote = protection === 'etcd' || (protection === 'qnetd' && !hasAbsentHost);
+    return keepsVote && cutMs !== undefined && cutMs < hostFaultsNoticedMs;
   }
 
   /** Without the peer's lease, the watchdog of a killed agent host may expire, and qnetd lets no host boot alone. */
