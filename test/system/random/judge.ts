@@ -107,6 +107,7 @@ export class Judge {
     for (const host of hosts) Object.assign(host, { hasCord: true });
     await this.#demand([...this.#pair.services.keys()], performance.now());
     await this.#judgeCommands();
+    for (const host of hosts) await this.#awaitNoticeOfRecord(host);
     const endMs = performance.now() + recoveryMs * this.#pair.slowness;
     // The daemons need a moment to notice the last command or repair.
     let healthySinceMs = performance.now();
@@ -165,6 +166,14 @@ export class Judge {
     for (const [name, count] of this.#observer.changes)
       if (count > limit)
         this.#violate('moves', `${name} moved or went down ${count} times, and the limit is ${limit}.`);
+  }
+
+  /** The readiness checks find the record of a killed command, and the manual gives them a minute. */
+  async #awaitNoticeOfRecord(host: AnyHost): Promise<void> {
+    const isKnown = async (): Promise<boolean> =>
+      this.#observer.claims.get(host)?.isHealthy !== true || (await host.read(recordPath)) === '';
+    if (!(await within(this.#boundMs, isKnown, 1000)))
+      this.#violate('status', `The status of ${host.name} is healthy, although a command has not finished there.`);
   }
 
   async #examineHost(host: AnyHost): Promise<void> {
