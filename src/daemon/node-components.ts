@@ -215,6 +215,7 @@ export class NodeComponents {
         bootId: bootId(),
         hasPeerLeft: () => parts.engine.node.peer.presence === 'left',
         isCommandRunning: () => isLocked(parts.directories.runDir),
+        recheck: () => this.readiness.noteChange(),
       },
     });
     channel.listen('delivered', (message) => this.alerts.receive(message));

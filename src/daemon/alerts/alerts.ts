@@ -105,7 +105,12 @@ export function createAlerts(options: AlertsOptions): Alerts {
   const model = guardedReport('the verdict', log, () => (messageTargets().length > 0 ? options.model?.() : undefined));
   const work = new PlannedWork({
     ...options,
-    ...(options.workHost ?? { bootId: '', hasPeerLeft: () => false, isCommandRunning: async () => false }),
+    ...(options.workHost ?? {
+      bootId: '',
+      hasPeerLeft: () => false,
+      isCommandRunning: async () => false,
+      recheck() {},
+    }),
     node: configuration().localNode,
     model,
     send: (alert) => post({ alert: maskData(alert), wallMs: Date.now() }, messageTargets()),

@@ -16,6 +16,8 @@ export interface WorkHost {
   /** False if the peer is up, or has fallen silent without a shutdown. */
   readonly hasPeerLeft: () => boolean;
   readonly isCommandRunning: () => Promise<boolean>;
+  /** Has the readiness checks run, which report the record that a failed command has left. */
+  readonly recheck: () => void;
 }
 
 export interface WorkParts extends WorkHost {
@@ -227,6 +229,7 @@ export class PlannedWork {
     if (phase === 'failed') {
       this.#work!.hasIncident = true;
       this.#parts.log.write('warning', { code: 'work-failed', fields: { task, node: owner } });
+      this.#parts.recheck();
     }
     const text = `"pairbeat ${task}" ${news}`;
     this.#parts.send({ kind: 'work', node: owner, task, phase, text, ...(phase !== 'failed' && { planned: task }) });

@@ -26,6 +26,7 @@ class Pair {
   readonly mails: string[] = [];
   readonly webhook: Alert[] = [];
   readonly daemons = new Map<Name, Alerts>();
+  readonly rechecked: Name[] = [];
   isCommandRunning = true;
   readonly #disks = { node1: memoryDisk(), node2: memoryDisk() };
   readonly #activity = new Activity();
@@ -66,6 +67,7 @@ class Pair {
         bootId: String(++this.#boots),
         hasPeerLeft: () => this.#hasLeft,
         isCommandRunning: async () => this.isCommandRunning,
+        recheck: () => void this.rechecked.push(name),
       },
     });
     this.daemons.set(name, daemon);
@@ -253,6 +255,16 @@ const faults: [string, number, RegExp, (pair: Pair) => unknown][] = [
     },
   ],
 ];
+
+it('has the host checked as soon as its command was killed, so that the status shows the record', async () => {
+  const pair = await Pair.up();
+  await pair.note();
+  await pair.wait(100);
+  expect(pair.rechecked).toEqual([]);
+  pair.isCommandRunning = false;
+  await pair.wait(3);
+  expect(pair.rechecked).toEqual(['node1']);
+});
 
 it.each(faults)('%s sends a PROBLEM within %i s', async (_, seconds, news, cause) => {
   const pair = await Pair.up();
