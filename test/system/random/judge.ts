@@ -48,6 +48,9 @@ function commandsIn(status: string): string[] {
   return [...status.matchAll(remedies)].map(([, command, words]) => `${command}${words}`).concat(kept, again);
 }
 
+const advisesReboot = (status: string, { name }: AnyHost): boolean =>
+  status.includes(`On ${name}, `) && status.includes('repair or reboot the host');
+
 const lockSocket: RegExp = /\/run\/heartbeat\/\S*\.lock$/m;
 /** A line of a stack trace. The log shows its line breaks as they are, or escaped. */
 const ownStack: RegExp = /\s at [^\n]*\/pairbeat\/[^\n]*:\d+:\d+/;
@@ -230,7 +233,7 @@ export class Judge {
     const isExcused = mayWait || this.#hasBootedAloneAfterKill() || this.#mayHaveFaultyWinner();
     if (!isExcused) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
     for (const endMs = performance.now() + this.#boundMs; performance.now() < endMs;) {
-      await this.#followStatus(() => true);
+      await this.#followStatus(() => true, isExcused);
       if (await within(10_000, areServed, 200)) return;
     }
     if (isExcused)
@@ -261,7 +264,7 @@ export class Judge {
   }
 
   /** Runs the first permitted command that the status of each working host names. */
-  async #followStatus(isPermitted: (command: string) => boolean): Promise<void> {
+  async #followStatus(isPermitted: (command: string) => boolean, mayReboot = false): Promise<void> {
     const { site } = this.#pair;
     const { disabled } = this.#actions;
     for (const host of site.hosts) {
@@ -270,12 +273,17 @@ export class Judge {
         await host.run(['pairbeat', 'status'], { timeoutMs: 20_000 * this.#pair.slowness })
       ).stdout.replace(/\s+/g, ' ');
       const mayDiscard = this.#promoted !== undefined && this.#promoted !== host;
-      const forPeer = new RegExp(`on ${peerOf(this.#pair, host).name}, then run "[^"]+" there`, 'g');
+      const peer = peerOf(this.#pair, host);
+      const forPeer = new RegExp(`on ${peer.name}, then run "[^"]+" there`, 'g');
       const commands = commandsIn(status.replace(forPeer, ''));
       const named = commands.find((one) => (one.includes('volume discard') ? mayDiscard : isPermitted(one)));
+      if (named === undefined && mayReboot && disabled.has(peer) && advisesReboot(status, peer)) {
+        this.#observer.note(`as the status says: ${peer.name} is rebooted, and does not return with its fault`);
+        await this.#makeSureItIsOff(peer);
+      }
       if (named === undefined) continue;
       const argv = named.split(' ');
-      if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peerOf(this.#pair, host));
+      if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peer);
       if (argv[2] === 'promote') this.#promoted = host;
       const needsConsent = ['confirm-off', 'resume', 'files', 'volume'].includes(argv[1]!) && !argv.includes('--yes');
       const { code, stderr } = await host.run(needsConsent ? [...argv, '--yes'] : argv, { timeoutMs: this.#boundMs });
