@@ -13,6 +13,7 @@ export const moveObstacles = {
   'survival-no-carrier': 'has no carrier for it',
   'protection-start-failed': 'has failed to run it',
   'move-lacks-data': 'lacks its data',
+  'move-lacks-witness': 'would get no vote from the witness',
 } as const;
 
 export const sickHostMessages = {
@@ -67,6 +68,10 @@ export const sickHostMessages = {
     what: 'Only {node} has the current data in {reason}.',
     advice:
       'Repair it on {node}. To let it move, replicate that folder with "pairbeat add volume", or copy it with "pairbeat add files".',
+  },
+  'move-lacks-witness': {
+    what: '{other} could not take over from the sick host {node}, because it would get no vote from the witness.',
+    advice: 'Repair the witness. Or power {node} off, then run "pairbeat confirm-off {node} --yes" on {other}.',
   },
   'wait-cannot-stop': {
     what: '"{group}" stays on {node}, because no stop would work there, and {other} cannot fence that host.',

@@ -64,7 +64,12 @@ function waitsIn(node: NodeState, obstacles?: Obstacles): Wait[] {
       reason === 'no-better-host' ||
       (source !== 'host' && ['better-host', 'moved-too-often'].includes(reason) && !isInTransit(node, one));
     const found = mayBeBlocked && node.peer.presence === 'up' ? obstacles?.(service.together, node.options[side]) : [];
-    const obstacle = found?.find((each) => each && Object.hasOwn(moveObstacles, each.code));
+    // A move needs no witness, but a sick host is left only for a peer that would also survive its loss.
+    const lacksOnlyWitness =
+      source === 'host' && found?.length && found.every((each) => each?.code === 'survival-no-lease');
+    const obstacle = lacksOnlyWitness
+      ? { code: 'move-lacks-witness', fields: { node: node.options[side], other: node.options[otherSide(side)] } }
+      : found?.find((each) => each && Object.hasOwn(moveObstacles, each.code));
     if (obstacle !== undefined) return [[one, service, 'no-better-host', obstacle]];
     // `cannot-stop` is also the reason of a fencing.
     const isFencing = reason === 'cannot-stop' && canFenceLivePeer(node);

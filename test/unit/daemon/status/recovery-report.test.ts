@@ -111,6 +111,15 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       await expectWait(pair, 'it has processes', 'cannot-stop', /stays on node1, because no stop.*Reboot node1/);
     }));
 
+  it('says how to leave a sick host while the witness is away', () =>
+    withPair('watchdog', async (pair) => {
+      for (const node of nodeNames) pair.witness.cutOff.add(node);
+      symptoms.node1 = 'hungDisk';
+      await pair.pass(40_000);
+      const advice = /because node2 would get no vote.*"pairbeat confirm-off node1 --yes" on node2/;
+      await expectWait(pair, 'it has hungDisk', 'no-better-host', advice);
+    }));
+
   it('says that the peer is no better for a check', () =>
     withPair('none', async (pair) => {
       for (const node of nodeNames) check(pair, node, 'failing');
