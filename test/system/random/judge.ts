@@ -48,9 +48,6 @@ function commandsIn(status: string): string[] {
   return [...status.matchAll(remedies)].map(([, command, words]) => `${command}${words}`).concat(kept, again);
 }
 
-const advisesReboot = (status: string, { name }: AnyHost): boolean =>
-  status.includes(`On ${name}, `) && status.includes('repair or reboot the host');
-
 const lockSocket: RegExp = /\/run\/heartbeat\/\S*\.lock$/m;
 /** A line of a stack trace. The log shows its line breaks as they are, or escaped. */
 const ownStack: RegExp = /\s at [^\n]*\/pairbeat\/[^\n]*:\d+:\d+/;
@@ -233,7 +230,7 @@ export class Judge {
     const isExcused = mayWait || this.#hasBootedAloneAfterKill() || this.#mayHaveFaultyWinner();
     if (!isExcused) this.#violate('outage', `${this.#failing()} did not return in time, although a host could serve.`);
     for (const endMs = performance.now() + this.#boundMs; performance.now() < endMs;) {
-      await this.#followStatus(() => true, isExcused);
+      await this.#followStatus(() => true);
       if (await within(10_000, areServed, 200)) return;
     }
     if (isExcused)
@@ -242,10 +239,12 @@ export class Judge {
 
   /** The winner of a split may have newer data, so it keeps the vote despite a fault. qnetd forgets an absent winner. */
   #mayHaveFaultyWinner(): boolean {
-    const { cutMs, hostFaultsNoticedMs, hasAbsentHost } = this.#actions;
+    const { cutMs, hostFaultsNoticedMs, hasAbsentHost, disabled } = this.#actions;
+    const hasLost = (host: AnyHost): boolean =>
+      !disabled.has(host) && this.#observer.claims.get(host)?.reasons.join().includes('as the survivor') === true;
     const { protection } = this.#pair.plan;
     const keepsVote = protection === 'etcd' || (protection === 'qnetd' && !hasAbsentHost);
-    return keepsVote && cutMs !== undefined && cutMs < hostFaultsNoticedMs;
+    return keepsVote && cutMs !== undefined && cutMs < hostFaultsNoticedMs && this.#pair.site.hosts.some(hasLost);
   }
 
   /** Without the peer's lease, the watchdog of a killed agent host may expire, and qnetd lets no host boot alone. */
@@ -264,7 +263,7 @@ export class Judge {
   }
 
   /** Runs the first permitted command that the status of each working host names. */
-  async #followStatus(isPermitted: (command: string) => boolean, mayReboot = false): Promise<void> {
+  async #followStatus(isPermitted: (command: string) => boolean): Promise<void> {
     const { site } = this.#pair;
     const { disabled } = this.#actions;
     for (const host of site.hosts) {
@@ -277,10 +276,6 @@ export class Judge {
       const forPeer = new RegExp(`on ${peer.name}, then run "[^"]+" there`, 'g');
       const commands = commandsIn(status.replace(forPeer, ''));
       const named = commands.find((one) => (one.includes('volume discard') ? mayDiscard : isPermitted(one)));
-      if (named === undefined && mayReboot && disabled.has(peer) && advisesReboot(status, peer)) {
-        this.#observer.note(`as the status says: ${peer.name} is rebooted, and does not return with its fault`);
-        await this.#makeSureItIsOff(peer);
-      }
       if (named === undefined) continue;
       const argv = named.split(' ');
       if (argv[1] === 'confirm-off') await this.#makeSureItIsOff(peer);
