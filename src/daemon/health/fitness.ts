@@ -1,11 +1,12 @@
 /** Reads from the status which recoveries would leave nothing stopped. The arbiter chooses among them. */
 import { traitsOf } from '../../core/agent-kit/traits.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { complaintOf, type Fitness, hasServiceComplaint } from '../../core/health/report.ts';
+import { complaintOf, type Fitness, hasServiceComplaint, sicknessOf } from '../../core/health/report.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { ownershipOn } from '../../core/node/recovery/services.ts';
 import type { NodeState } from '../../core/node/state.ts';
+import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
 import { replicationAttribute } from '../../core/replication/report.ts';
 import type { Outline } from '../../ports/outlook.ts';
 import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
@@ -115,8 +116,12 @@ function asIfFenced(node: NodeState): NodeState {
       one.ownership === 'stopFailed' ? { ...one, ownership: 'stopping' as const } : one,
     ),
   };
+  // A host with a failed disk stops its services by itself, and that handover needs no vote.
+  const needsNoVote =
+    sicknessOf(attributes.peerHidden)?.kind === 'failedDisk' && !wouldKeepLease(node, node.options.self);
   return {
     ...node,
+    ...(needsNoVote && node.lease && { lease: { ...node.lease, ability: 'watchdog' } }),
     peer: { ...peer, report },
     fencing: { ...fencing, devices },
     attributes: { ...attributes, hidden: others(attributes.hidden), peerHidden: others(attributes.peerHidden) },

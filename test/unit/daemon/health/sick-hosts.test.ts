@@ -127,6 +127,17 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       'deadtime 500ms',
     ]));
 
+  it.each([
+    ['failedDisk', moved],
+    ['hungDisk', untouched],
+  ] as const)('while the witness is away, only a host that can stop is left: %s', (kind, expected) =>
+    withPair('watchdog', async (pair) => {
+      for (const node of nodeNames) pair.witness.cutOff.add(node);
+      await pair.pass(15_000);
+      expect(await endure(pair, 'node1', kind, 60)).toBe(expected);
+    }),
+  );
+
   it('a split leaves the service on a sick host whose stop nothing would enforce', () =>
     withPair('witness', async (pair) => {
       hang(pair, 'stop');
