@@ -40,8 +40,9 @@ import { traitsOf } from './traits.ts';
 
 type CommandEvent = Extract<NodeEvent, { type: 'command' }>;
 
-/** The author of the cleanups that follow a repair. They leave the failure in the verdict, and the moves in the ledger. */
-export const repairAuthor = 'the readiness check';
+/** The authors of the cleanups that follow a repair. They leave the failure in the verdict, and the moves in the ledger. */
+export const repairAuthors = { readiness: 'the readiness check', host: 'the probe of the host' } as const;
+export const isRepairAuthor = (who: unknown): boolean => Object.values<unknown>(repairAuthors).includes(who);
 
 export function runCommand(state: NodeState, event: CommandEvent, manager: Manager): void {
   const { command, requestId, who } = event;
@@ -105,6 +106,8 @@ export function cleanup(
     return;
   }
   let stopFailedAtPeerKey: string | undefined;
+  // Only an administrator has checked that a resource is no longer running.
+  const isByHand = !isRepairAuthor(who);
   for (const group of groups) {
     const ownership = group.ownership;
     clearMonitorFailures(state, group);
@@ -112,7 +115,7 @@ export function cleanup(
     // Repeated failures delay the next start or stop. After a cleanup, both may be tried at once.
     for (const action of ['start', 'stop'] as const) endBackOff(state, group, action);
     // The event `cleanup` forgets a failed start, and repeats a failed stop.
-    if (ownership === 'stopFailed' && hasReliableMonitor(state, group)) probeAfterFailedStop(state, group);
+    if (isByHand && ownership === 'stopFailed' && hasReliableMonitor(state, group)) probeAfterFailedStop(state, group);
     else if (ownership === 'startFailed' || ownership === 'stopFailed') sendToGroup(state, group, { type: 'cleanup' });
     // Resources that a reload added, but whose start failed, get another attempt.
     clearLeftOut(state, group);
@@ -121,13 +124,13 @@ export function cleanup(
     if (ownership === 'stopped' && state.peer.presence === 'up' && group.stopFailedAtPeer)
       stopFailedAtPeerKey = group.configuration.key;
     // The peer's failed stop blocks a start here. The administrator's confirmation lifts that block.
-    if (state.peer.presence !== 'up' && group.stopFailedAtPeer) group.confirmedStoppedBy = who;
+    if (isByHand && state.peer.presence !== 'up' && group.stopFailedAtPeer) group.confirmedStoppedBy = who;
     // The two address alarms say that another host answered for the address, before or after its start.
     for (const code of ['group-stop-failed', 'address-in-use', 'address-shared'])
       endAlarm(state, code, group.configuration.key);
   }
   manager.clearFailures(state, key);
-  if (who !== repairAuthor)
+  if (isByHand)
     endWaits(
       state,
       groups.map((group) => group.key),

@@ -8,7 +8,7 @@ import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { repairAuthor } from '../../core/node/commands.ts';
+import { isRepairAuthor } from '../../core/node/commands.ts';
 import { matchesResourceName } from '../../core/node/crm/cleanup.ts';
 import { findGroup } from '../../core/node/groups/find-group.ts';
 import { resourceId } from '../../core/node/groups/resource-lists.ts';
@@ -23,7 +23,7 @@ import type { PeerChannel } from '../peer/channel.ts';
 import { CoalescingWriter } from '../state/coalescing-writer.ts';
 import { FailureExchange, repeatMs } from './exchange.ts';
 import { type FailureRecord, isOver, parseRecords, recordsFile, recordsMax, resourceOf } from './records.ts';
-import { type RepairParts, watchRepairs } from './repairs.ts';
+import { type RepairParts, watchRecovery, watchRepairs } from './repairs.ts';
 
 export interface EarlierFailuresParts extends RepairParts {
   readonly channel: PeerChannel;
@@ -62,8 +62,10 @@ export class EarlierFailures {
     const read = await disk.read(recordsFile);
     const stored = parseRecords(read.ok ? new TextDecoder().decode(read.value) : '');
     const retryRepaired = watchRepairs(this.#parts);
+    const repeatFailedStops = watchRecovery(this.#parts);
     const run = (): number | undefined => {
       retryRepaired();
+      repeatFailedStops();
       if (this.#records.length === 0 && this.#stored === '[]') return undefined;
       this.#publish();
       return repeatMs;
@@ -130,7 +132,7 @@ export class EarlierFailures {
       if (fields['action'] === 'start' && fields['outcome'] !== 'unknown') this.#onFailure(fields, 'start');
     } else if (code === 'resource-failed' || code === 'crm-resource-failed') this.#onFailure(fields, 'monitor');
     else if (code === 'device-returned') this.#drop(({ group, kind }) => group === fields['group'] && kind === 'start');
-    else if (code === 'cleanup-done' && fields['who'] !== repairAuthor) {
+    else if (code === 'cleanup-done' && !isRepairAuthor(fields['who'])) {
       const resource = String(fields['group']);
       this.#drop(({ group }) => this.#isNamed(group, resource));
       // In crm mode, the core forwards the cleanup.

@@ -1,10 +1,12 @@
-/** Lets this node try a failed resource again when its readiness blocker ends, which is the sign of a repair. */
+/** Lets this node try a failed action again at a sign of a repair: a readiness blocker ends, or the host recovers. */
 
 import { usPerMs, usPerSecond } from '../../core/base/types.ts';
 import { crmResource } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
-import { repairAuthor } from '../../core/node/commands.ts';
+import { isHealthFailoverOn, sicknessOf } from '../../core/health/report.ts';
+import { repairAuthors } from '../../core/node/commands.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
+import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { NodeReadiness } from '../../protocol/readiness.ts';
@@ -36,7 +38,23 @@ export function watchRepairs({ engine, driver, nowUs, readiness }: RepairParts):
     for (const group of before) {
       if (blocked.includes(group) || !awaitsTurn(node, group) || nowUs() < (pausedUntilUs.get(group) ?? 0)) continue;
       pausedUntilUs.set(group, nowUs() + pauseUs);
-      void driver().command({ verb: 'cleanup', group: group.key, node: self }, repairAuthor);
+      void driver().command({ verb: 'cleanup', group: group.key, node: self }, repairAuthors.readiness);
+    }
+  };
+}
+
+/** Returns the function to call after a change. It repeats each failed stop once after a sickness of this host. */
+export function watchRecovery({ engine, driver }: RepairParts): () => void {
+  const repeated = new Set<string>();
+  return () => {
+    const { node } = engine;
+    const { hidden } = node.attributes;
+    if (sicknessOf(hidden)?.stage !== 'recovering' || !isHealthFailoverOn(hidden)) return repeated.clear();
+    for (const group of node.groups) {
+      const { key, ownership } = group;
+      if (ownership !== 'stopFailed' || repeated.has(key) || isUnmanaged(node, group)) continue;
+      repeated.add(key);
+      void driver().command({ verb: 'cleanup', group: key, node: node.options.self }, repairAuthors.host);
     }
   };
 }

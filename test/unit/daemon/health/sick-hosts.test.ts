@@ -138,6 +138,13 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
     }),
   );
 
+  it('a split leaves the service on a failed disk if only that host reaches the witness', () =>
+    withPair('watchdog', async (pair) => {
+      pair.witness.cutOff.add('node2');
+      await pair.pass(15_000);
+      expect(await splitAfter(pair, 'failedDisk')).toBe(untouched);
+    }));
+
   it('a split leaves the service on a sick host whose stop nothing would enforce', () =>
     withPair('witness', async (pair) => {
       hang(pair, 'stop');
@@ -364,6 +371,47 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       expect(await endure(pair, 'node1', 'failedDisk', 40)).toBe(expected);
     }),
   );
+
+  describe('a stop that has failed on a sick host', () => {
+    const withFailedStop = (use: (pair: VirtualPair) => Promise<void>) =>
+      withPair('none', async (pair) => {
+        pair.fail('node1', 'web', 'stop');
+        expect(await endure(pair, 'node1', 'failedDisk', 40)).toBe(untouched);
+        await use(pair);
+      });
+    const ownershipOn = (pair: VirtualPair, node: Name) => pair.services.get(node)!.node!.groups[0]!.ownership;
+
+    it('is repeated when the host has recovered', () =>
+      withFailedStop(async (pair) => {
+        pair.shared.faults.clear();
+        expect(await endure(pair, 'node1', 'failedDisk', 20)).toBe(untouched);
+        await endure(pair, 'node1', undefined, 15);
+        expect(nodeNames.map((node) => ownershipOn(pair, node)).sort()).toEqual(['running', 'stopped']);
+      }));
+
+    it('is repeated only once', () =>
+      withFailedStop(async (pair) => {
+        await endure(pair, 'node1', undefined, 25);
+        pair.shared.faults.clear();
+        expect([await endure(pair, 'node1', undefined, 90), ownershipOn(pair, 'node1')]).toEqual([
+          untouched,
+          'stopFailed',
+        ]);
+      }));
+
+    it.each([['health-failover', '--off'], ...(mode === 'crm' ? [['maintenance', 'on']] : [])])(
+      'is not repeated after "%s %s"',
+      (...argv) =>
+        withFailedStop(async (pair) => {
+          pair.shared.faults.clear();
+          expect(await pairbeat(pair, 'node1', ...argv)).toMatchObject({ code: 0 });
+          expect([await endure(pair, 'node1', undefined, 30), ownershipOn(pair, 'node1')]).toEqual([
+            untouched,
+            'stopFailed',
+          ]);
+        }),
+    );
+  });
 
   it('only reports until the command, which the reason names', () =>
     withPair('device', async (pair) => {
