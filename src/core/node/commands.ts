@@ -99,15 +99,15 @@ export function cleanup(
   const groups = state.groups.filter(
     (group) => key === undefined || matchesResourceName(state, group.configuration.key, key),
   );
-  const isRemovedOnPeer = cleanUpRemovedOnPeer(state, key);
+  // Only an administrator has checked that a resource is no longer running.
+  const isByHand = !isRepairAuthor(who);
+  const isRemovedOnPeer = isByHand && cleanUpRemovedOnPeer(state, key);
   // A node without a CIB cannot know which names exist, and may have failures from a previous daemon.
   if (groups.length === 0 && !isRemovedOnPeer && key !== undefined && state.options.awaitsCib !== true) {
     replyToCommand(state, requestId, noSuchGroup(state, key));
     return;
   }
   let stopFailedAtPeerKey: string | undefined;
-  // Only an administrator has checked that a resource is no longer running.
-  const isByHand = !isRepairAuthor(who);
   for (const group of groups) {
     const ownership = group.ownership;
     clearMonitorFailures(state, group);

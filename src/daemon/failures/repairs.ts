@@ -45,16 +45,20 @@ export function watchRepairs({ engine, driver, nowUs, readiness }: RepairParts):
 
 /** Returns the function to call after a change. It repeats each failed stop once after a sickness of this host. */
 export function watchRecovery({ engine, driver }: RepairParts): () => void {
-  const repeated = new Set<string>();
+  const due = new Set<string>();
   return () => {
     const { node } = engine;
-    const { hidden } = node.attributes;
-    if (sicknessOf(hidden)?.stage !== 'recovering' || !isHealthFailoverOn(hidden)) return repeated.clear();
+    const { attributes, peer, fencing, options } = node;
+    const stage = sicknessOf(attributes.hidden)?.stage ?? 'recovering';
+    // A silent peer may have been told that the resource has stopped, and this node would start it after the stop.
+    const isPeerKnown = peer.presence === 'up' || peer.presence === 'left' || fencing.proof !== undefined;
     for (const group of node.groups) {
       const { key, ownership } = group;
-      if (ownership !== 'stopFailed' || repeated.has(key) || isUnmanaged(node, group)) continue;
-      repeated.add(key);
-      void driver().command({ verb: 'cleanup', group: key, node: node.options.self }, repairAuthors.host);
+      const isStuck = ownership === 'stopping' || ownership === 'stopFailed';
+      if (!isStuck || isUnmanaged(node, group) || !isHealthFailoverOn(attributes.hidden)) due.delete(key);
+      else if (stage === 'sick') due.add(key);
+      else if (stage === 'recovering' && ownership === 'stopFailed' && isPeerKnown && due.delete(key))
+        void driver().command({ verb: 'cleanup', group: key, node: options.self }, repairAuthors.host);
     }
   };
 }

@@ -2,6 +2,7 @@
 import { traitsOf } from '../../core/agent-kit/traits.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { complaintOf, type Fitness, hasServiceComplaint, sicknessOf } from '../../core/health/report.ts';
+import { canFenceLivePeer } from '../../core/node/fencing/sick-peer.ts';
 import { reportingNameOf } from '../../core/node/groups/replication-reports.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { ownershipOn } from '../../core/node/recovery/services.ts';
@@ -116,9 +117,11 @@ function asIfFenced(node: NodeState): NodeState {
       one.ownership === 'stopFailed' ? { ...one, ownership: 'stopping' as const } : one,
     ),
   };
-  // A host with a failed disk stops its services by itself, and that handover needs no vote.
+  // A host with a failed disk stops its services by itself, and that handover needs no vote. A fencing of a slow stop would.
   const needsNoVote =
-    sicknessOf(attributes.peerHidden)?.kind === 'failedDisk' && !wouldKeepLease(node, node.options.self);
+    sicknessOf(attributes.peerHidden)?.kind === 'failedDisk' &&
+    !wouldKeepLease(node, node.options.self) &&
+    !canFenceLivePeer(node);
   return {
     ...node,
     ...(needsNoVote && node.lease && { lease: { ...node.lease, ability: 'watchdog' } }),

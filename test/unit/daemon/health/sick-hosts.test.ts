@@ -55,13 +55,14 @@ async function must(pair: VirtualPair, ...argv: string[]): Promise<void> {
 describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, (mode) => {
   /** The resource prefers node1, and by default returns there by itself. */
   function withPair(
-    protection: 'device' | 'watchdog' | 'witness' | 'none',
+    protection: 'device' | 'watchdog' | 'witness' | 'witness and one device' | 'none',
     use: (pair: VirtualPair) => Promise<void>,
     returns = true,
     timers = ['keepalive 1', 'deadtime 5'],
   ) {
     const lines = [...timers, 'initdead 10', ...(mode === 'crm' ? ['crm respawn'] : [])];
-    if (protection === 'device' && mode !== 'crm') lines.push('stonith_host * fence_strip delay=0');
+    const [hasDevice, isOneWay] = [protection.endsWith('device'), protection.endsWith('one device')];
+    if (hasDevice && mode !== 'crm') lines.push(`stonith_host ${isOneWay ? 'node2' : '*'} fence_strip delay=0`);
     if (protection === 'watchdog') lines.push('watchdog /dev/watchdog');
     const texts = {
       timing: lines.join('\n'),
@@ -77,9 +78,9 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       await pair.pass(3000);
       if (mode === 'crm') {
         const file = join(pair.machines.node1.runDir, 'start.crm');
-        const device = 'primitive pdu stonith:fence_strip params pcmk_host_list="node1 node2"';
+        const device = `primitive pdu stonith:fence_strip params pcmk_host_list="${isOneWay ? 'node1' : 'node1 node2'}"`;
         const web = 'primitive web ocf:test:Recorder op monitor interval=5s timeout=20s op stop timeout=120s';
-        const fencing = protection === 'device' ? device : `property stonith-enabled=${protection === 'watchdog'}`;
+        const fencing = hasDevice ? device : `property stonith-enabled=${protection === 'watchdog'}`;
         writeFileSync(
           file,
           `${fencing}\n${web} meta resource-stickiness=${returns ? 0 : 1000}\nlocation home web 500: node1\n`,
@@ -137,6 +138,14 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       expect(await endure(pair, 'node1', kind, 60)).toBe(expected);
     }),
   );
+
+  it('does not fence a failed disk if the peer would then get no vote', () =>
+    withPair('witness and one device', async (pair) => {
+      for (const node of nodeNames) pair.witness.cutOff.add(node);
+      await pair.pass(15_000);
+      hang(pair, 'stop');
+      expect(await endure(pair, 'node1', 'failedDisk', 80)).toBe(untouched);
+    }));
 
   it('a split leaves the service on a failed disk if only that host reaches the witness', () =>
     withPair('watchdog', async (pair) => {
@@ -385,6 +394,27 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       withFailedStop(async (pair) => {
         pair.shared.faults.clear();
         expect(await endure(pair, 'node1', 'failedDisk', 20)).toBe(untouched);
+        await endure(pair, 'node1', undefined, 15);
+        expect(nodeNames.map((node) => ownershipOn(pair, node)).sort()).toEqual(['running', 'stopped']);
+      }));
+
+    it('is not repeated in a split, in which the peer may have been told that it has ended', () =>
+      withFailedStop(async (pair) => {
+        pair.cutDevices.add('eth0').add('eth1');
+        await pair.pass(15_000);
+        pair.shared.faults.clear();
+        pair.machines.node1.running.clear();
+        await must(pair, 'cleanup');
+        expect(await endure(pair, 'node1', undefined, 90)).toBe(moved);
+      }));
+
+    it('is repeated when a silent peer returns long after the recovery', () =>
+      withFailedStop(async (pair) => {
+        pair.cutPower('node2');
+        await pair.pass(15_000);
+        pair.shared.faults.clear();
+        await endure(pair, 'node1', undefined, 90);
+        await pair.start('node2');
         await endure(pair, 'node1', undefined, 15);
         expect(nodeNames.map((node) => ownershipOn(pair, node)).sort()).toEqual(['running', 'stopped']);
       }));
