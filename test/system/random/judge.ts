@@ -237,14 +237,16 @@ export class Judge {
       this.#violate('outage', `${this.#failing()} did not return after the commands that the status names.`);
   }
 
-  /** The winner of a split may have newer data, so it keeps the vote despite a fault. qnetd forgets an absent winner. */
+  /** The winner of a split may have newer data, so the loser waits. Only etcd remembers a winner that is absent. */
   #mayHaveFaultyWinner(): boolean {
     const { cutMs, hostFaultsNoticedMs, hasAbsentHost, disabled } = this.#actions;
-    const hasLost = (host: AnyHost): boolean =>
-      !disabled.has(host) && this.#observer.claims.get(host)?.reasons.join().includes('as the survivor') === true;
     const { protection } = this.#pair.plan;
-    const keepsVote = protection === 'etcd' || (protection === 'qnetd' && !hasAbsentHost);
-    return keepsVote && cutMs !== undefined && cutMs < hostFaultsNoticedMs && this.#pair.site.hosts.some(hasLost);
+    // A device has rebooted the loser.
+    const loss = protection === 'strip' ? 'has started alone' : 'as the survivor';
+    const hasLost = (host: AnyHost): boolean =>
+      !disabled.has(host) && this.#observer.claims.get(host)?.reasons.join().includes(loss) === true;
+    const isWinnerKnown = protection === 'etcd' || !hasAbsentHost;
+    return isWinnerKnown && cutMs !== undefined && cutMs < hostFaultsNoticedMs && this.#pair.site.hosts.some(hasLost);
   }
 
   /** Without the peer's lease, the watchdog of a killed agent host may expire, and qnetd lets no host boot alone. */
