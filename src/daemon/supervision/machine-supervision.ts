@@ -14,6 +14,7 @@
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
 import type { Engine } from '../../core/engine.ts';
+import { recordsAlive } from '../../core/node/fencing/predecessor.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { RespawnView } from '../../core/respawn/program.ts';
 import type { Journal } from '../../io/journal/journal.ts';
@@ -95,7 +96,7 @@ export function createMachineSupervision(
       if (stageOf(engine.node) === 'member') respawnPrograms.begin(configuration.respawnPrograms);
       // Feeds systemd's own watchdog and updates the status line, so a daemon that sends no keepalives is restarted.
       systemd.keepaliveSent();
-      if (engine.node.lease?.hasVote === true) runRecord.noteAlive();
+      if (recordsAlive(engine.node)) runRecord.noteAlive();
     },
     retry() {
       respawnPrograms.retry();

@@ -56,9 +56,9 @@ export function createWaitForAllChecker(): Checker {
     if (stageOf(node) === 'left' || (knewPeerIsOff && before.restart === 'done'))
       return (wasPending || knewPeerIsOff) && isPrompt;
     // After `heartbeat -R`, the agent host of an idle node may know no last keepalive.
-    const hasKnownEnd = before.aliveUs > 0 || before.restart === 'done';
+    const hasKnownEnd = (before.aliveUs > 0 && node.lease !== undefined) || before.restart === 'done';
     if (hasKnownEnd && isPrompt) return true;
-    return wasPending || (lastBeatUs > 0 && nowUs - lastBeatUs <= deadtimeUs);
+    return wasPending || [lastBeatUs, before.aliveUs].some((atUs) => atUs > 0 && nowUs - atUs <= deadtimeUs);
   };
   /** A prompt restart keeps a device's report that the peer was off. The peer may have booted since, but then waits. */
   const inheritsReport = ({ machine }: Daemon): boolean => {

@@ -14,6 +14,7 @@ import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { HostLease } from '../../core/lease/host-lease.ts';
 import { leaseFile } from '../../core/lease/record.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
+import { recordsAlive } from '../../core/node/fencing/predecessor.ts';
 import { peerWriteMs } from '../../daemon/driver/effect-executor.ts';
 import type { StoredRecords } from '../../daemon/state/records.ts';
 import type { GuardianCredentials, HostHello, InventoryEntry, OperationResult } from '../../ports/agents.ts';
@@ -348,7 +349,7 @@ export class Daemon {
       case 'transmit':
         return world.network.transmit(machine.index, effect.link, effect.bytes);
       case 'keepaliveSent':
-        if (this.engine.node.lease?.hasVote === true && machine.clock() >= this.aliveUs + 1_000_000)
+        if (recordsAlive(this.engine.node) && machine.clock() >= this.aliveUs + 1_000_000)
           this.aliveUs = machine.clock();
         return machine.host?.keepaliveSent();
       // The deadtime that the peer now applies to this node, from which the guardian computes when to act.

@@ -119,7 +119,8 @@ const silentSystemd: Fault<Site> = {
   strikes: 'host',
   noticeS: 30,
 };
-const daemon: RegExp = /heartbeat(\.js)?( |$)/;
+/** The agent host has the argument /run/heartbeat. */
+const daemon: RegExp = /bin\/heartbeat(\.js)?( |$)/;
 /** It takes the port during a restart, for longer than the interval of the unit's start limit. */
 const portHolder: string = `alarm 40; system "systemctl restart --no-block heartbeat";
 select undef, undef, undef, 0.01 until $port = IO::Socket::INET->new(LocalPort => 694, Proto => "udp"); sleep`;

@@ -29,7 +29,7 @@ export interface Departure extends Pick<PeerIncarnation, 'writerUs' | 'generatio
 
 /**
  * How the previous daemon ended. `restart` is `heartbeat -R`; `stop` is a graceful stop, also as part of `systemctl
- * restart`. `aliveUs` is a time at which it still ran; only a daemon that serves alone with a vote records that.
+ * restart`. `aliveUs` is a time at which it still ran; see `recordsAlive` in predecessor.ts.
  */
 export type DaemonEnd =
   | { readonly kind: 'crash'; readonly aliveUs?: Microseconds }

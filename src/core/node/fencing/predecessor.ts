@@ -80,9 +80,12 @@ function followsClosely(
     case 'restart':
       return isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
     case 'crash':
-      return isPending || (lastBeatUs > 0 && isWithin(lastBeatUs, deadtimeUs));
+      return isPending || [lastBeatUs, end.aliveUs ?? 0].some((atUs) => atUs > 0 && isWithin(atUs, deadtimeUs));
   }
 }
+
+/** Returns whether the next daemon needs to know when this one last ran, even if the agent host dies too. */
+export const recordsAlive = (state: NodeState): boolean => state.lease?.hasVote ?? needsProof(state);
 
 /** Returns when the previous daemon began, if its end and this daemon's start are one restart. */
 export function restartOfUs(

@@ -21,10 +21,12 @@ interface Restart {
   readonly downMs?: number;
   readonly hello?: Partial<HostHello>;
   readonly meanwhile?: () => void;
+  /** The run record shows that the crashed daemon ran until its end. */
+  readonly notesAlive?: boolean;
 }
 
 /** Ends the daemon of node1 and starts another with the records that the first one wrote. */
-function restart(pair: Pair, { end: kind = 'crash', downMs = 10, hello, meanwhile }: Restart = {}): Pair {
+function restart(pair: Pair, { end: kind = 'crash', downMs = 10, hello, meanwhile, notesAlive }: Restart = {}): Pair {
   if (kind === 'stop') pair.sendEvent('node1', { type: 'stopRequested' }).run(100);
   const { bootUs: beganUs } = nodeOf(pair);
   const atUs = pair.nowUs;
@@ -33,7 +35,8 @@ function restart(pair: Pair, { end: kind = 'crash', downMs = 10, hello, meanwhil
   pair.run(downMs);
   pair.timeline.length = 0;
   const peerContact = lastContact(pair);
-  const predecessor = { beganUs, end: kind === 'crash' ? { kind } : { kind, atUs }, followedUs: pair.nowUs };
+  const end = kind === 'crash' ? { kind, ...(notesAlive && { aliveUs: atUs }) } : { kind, atUs };
+  const predecessor = { beganUs, end, followedUs: pair.nowUs };
   const left = { predecessor, ...(peerContact === undefined ? {} : { peerContact }) };
   return pair.restartDaemon(
     'node1',
@@ -93,6 +96,15 @@ describe('a restarted daemon fences a hung peer', () => {
     const pair = restart(whileFencing(), { downMs: 60_000, hello: { lastBeatUs: 0 } }).run(600);
     expect(fences(pair)).toHaveLength(1);
     expect(pair.states.split(' | ')[0]).toBe('running running');
+  });
+
+  it.each([
+    [10, 1],
+    [400, 0],
+  ])('within the deadtime after both processes have died (%i ms: %i attempts)', (downMs, attempts) => {
+    const pair = pairWith();
+    restart(pair, { downMs, hello: { lastBeatUs: 0 }, notesAlive: true, meanwhile: () => hang(pair) });
+    expect(fences(pair.run(600))).toHaveLength(attempts);
   });
 
   it('after several crashes in a row', () => {
