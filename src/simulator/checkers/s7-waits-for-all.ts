@@ -30,6 +30,7 @@ export function createWaitForAllChecker(): Checker {
   const mayStart = new WeakSet<Daemon>();
   /** The daemons that had the witness's vote at their last step. */
   const withVote = new WeakSet<Daemon>();
+  const everWithVote = new WeakSet<Daemon>();
   /** The fence attempts that each daemon began while `wait_for_all` was off. */
   const earlyAttempts = new WeakMap<Daemon, readonly number[]>();
   /**
@@ -56,7 +57,7 @@ export function createWaitForAllChecker(): Checker {
     if (stageOf(node) === 'left' || (knewPeerIsOff && before.restart === 'done'))
       return (wasPending || knewPeerIsOff) && isPrompt;
     // After `heartbeat -R`, the agent host of an idle node may know no last keepalive.
-    const hasKnownEnd = (before.aliveUs > 0 && node.lease !== undefined) || before.restart === 'done';
+    const hasKnownEnd = (before.aliveUs > 0 && everWithVote.has(before)) || before.restart === 'done';
     if (hasKnownEnd && isPrompt) return true;
     return wasPending || [lastBeatUs, before.aliveUs].some((atUs) => atUs > 0 && nowUs - atUs <= deadtimeUs);
   };
@@ -127,6 +128,7 @@ export function createWaitForAllChecker(): Checker {
       const hasSeenPeer = presence !== 'never' && daemon.machine.history.ofDaemon.hasReceivedDatagram;
       if (hasSeenPeer || isConfirmation || isExcused('S7: the daemon follows one that was released', follows))
         released.add(daemon);
+      if (daemon.engine.node.lease?.hasVote === true) everWithVote.add(daemon);
       if (daemon.machine.history.ofDaemon.hasVote) withVote.add(daemon);
       else withVote.delete(daemon);
       const isLost = (presence === 'silent' || presence === 'never') && proof === undefined;

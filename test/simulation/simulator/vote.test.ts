@@ -264,6 +264,18 @@ it('with qnetd, a survivor serves again after its daemon and its agent host were
   expect(pair.pass(0.1).start(active).pass(30).servers).toEqual(['node2']);
 });
 
+it.each(modes)(
+  'with qnetd, the active node serves if both its processes die while its peer is isolated (%s)',
+  (mode) => {
+    const pair = new Pair('qnetd', mode);
+    const { active } = pair;
+    pair.heard().witnessed(active).pass(0.3);
+    active.killDaemon();
+    active.killHost(0);
+    expect(pair.pass(1).start(active).pass(60).servers).toEqual(['node2']);
+  },
+);
+
 it('with etcd, one node serves if the active one restarts while its claim is unanswered', () => {
   const pair = new Pair('etcd', 'haresources');
   const { active, world } = pair;

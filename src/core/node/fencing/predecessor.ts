@@ -85,7 +85,7 @@ function followsClosely(
 }
 
 /** Returns whether the next daemon needs to know when this one last ran, even if the agent host dies too. */
-export const recordsAlive = (state: NodeState): boolean => state.lease?.hasVote ?? needsProof(state);
+export const recordsAlive = (state: NodeState): boolean => state.lease?.hasVote === true || needsProof(state);
 
 /** Returns when the previous daemon began, if its end and this daemon's start are one restart. */
 export function restartOfUs(
