@@ -37,7 +37,6 @@ export class Actions {
   /** When a lasting fault has cut the links, and by when the pair should have noticed the lasting faults of hosts. */
   cutMs: number | undefined;
   hostFaultsNoticedMs: number = 0;
-  bothBootedMs: number = 0;
   /** A host that served everything without its peer when a command stopped it, and so has the current data. */
   survivor: AnyHost | undefined;
   /** The time by which the pair should have noticed every fault. */
@@ -79,7 +78,7 @@ export class Actions {
   }
 
   async #strike(
-    { begin, repair, strikes, isHidden, cutsLinks, bootsBoth, noticeS }: Fault,
+    { begin, repair, strikes, isHidden, cutsLinks, noticeS }: Fault,
     { card, endsAfterMs }: Action,
     host: AnyHost,
   ): Promise<void> {
@@ -88,7 +87,6 @@ export class Actions {
     for (const each of hosts) this.struck.add(each);
     this.hasHiddenFault ||= isHidden === true && !(await serves(host));
     await begin(host, this.#pair);
-    if (bootsBoth) this.bothBootedMs = performance.now();
     this.#notice(endsAfterMs === undefined ? noticeS : 0);
     if (repair === undefined) return;
     if (endsAfterMs === undefined) {

@@ -35,7 +35,6 @@ export interface Fault<S extends AnySite = AnySite> extends Traits {
   readonly isHidden?: true;
   /** The nodes cannot meet while it lasts, although both hosts are well. */
   readonly cutsLinks?: true;
-  readonly bootsBoth?: true;
   /** The hosts that it affects. While it lasts, they need not be able to serve. */
   readonly strikes?: 'host' | 'both';
   /** The time in which the pair should notice it. The judge adds that to the bound, and lets the fault last as long. */
@@ -132,7 +131,6 @@ const faults: Readonly<Record<string, Fault>> = {
   'pulled-cord': { begin: pullCord, repair: plugCord, ...lostHost },
   blackout: {
     begin: (_, { site }) => Promise.all(site.hosts.map(reboot)),
-    bootsBoth: true,
     strikes: 'both',
     forces: 4,
   },
@@ -143,7 +141,6 @@ const faults: Readonly<Record<string, Fault>> = {
       await sleep(1500);
       await Promise.all(site.hosts.map(reboot));
     },
-    bootsBoth: true,
     strikes: 'both',
     forces: 6,
   },

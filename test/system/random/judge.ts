@@ -218,7 +218,7 @@ export class Judge {
     const bootAlone =
       this.#actions.cutMs !== undefined &&
       this.#pair.plan.protection !== 'etcd' &&
-      this.#observer.lastHealthyMs < this.#actions.bothBootedMs;
+      this.#observer.apartSinceMs.size === 2;
     // A host that has had a fault of its own may lack the right to serve without its peer.
     const lacksRight = struck.size === 2 && this.#actions.hasAbsentHost;
     const mayWait = lacksRight || bootAlone || this.#actions.mayWait;

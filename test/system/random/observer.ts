@@ -24,8 +24,8 @@ export class Observer {
   longestOutageMs: number = 0;
   /** The longest time for which one status has been healthy while a service failed. */
   falselyHealthyMs: number = 0;
-  /** The last time at which a status was healthy, and so the nodes were in contact. */
-  lastHealthyMs: number = 0;
+  /** When each host went down, unless its status has been healthy since, and so the nodes were in contact. */
+  readonly apartSinceMs = new Map<AnyHost, number>();
   /** The last answer of each daemon. One that does not answer has no entry. */
   readonly claims = new Map<AnyHost, Claim>();
   readonly beganMs: number = performance.now();
@@ -44,7 +44,10 @@ export class Observer {
     }
     for (const host of pair.site.hosts) {
       void this.#repeat(1000, () => this.#readStatus(host));
-      const down = (): void => this.#count(host.name, `${host.name} is down`);
+      const down = (): void => {
+        this.apartSinceMs.set(host, performance.now());
+        this.#count(host.name, `${host.name} is down`);
+      };
       this.#ended.signal.addEventListener('abort', () => host.off('down', down));
       host.on('down', down);
     }
@@ -110,7 +113,7 @@ export class Observer {
     const isProtected = status.protection.state === 'PROTECTED' && verdict!.canFailOver;
     this.claims.set(host, { isHealthy: reasons.length === 0, isProtected, reasons });
     if (reasons.length > 0) return;
-    this.lastHealthyMs = Math.max(this.lastHealthyMs, askedMs);
+    if (askedMs > (this.apartSinceMs.get(host) ?? 0)) this.apartSinceMs.delete(host);
     const healthySinceMs = this.#healthySinceMs.get(host) ?? askedMs;
     this.#healthySinceMs.set(host, healthySinceMs);
     const sinceMs = Math.max(healthySinceMs, Math.min(askedMs, ...this.failingSinceMs.values()));
