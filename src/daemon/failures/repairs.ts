@@ -50,8 +50,8 @@ export function watchRecovery({ engine, driver }: RepairParts): () => void {
     const { node } = engine;
     const { attributes, peer, fencing, options } = node;
     const stage = sicknessOf(attributes.hidden)?.stage ?? 'recovering';
-    // A silent peer may have been told that the resource has stopped, and this node would start it after the stop.
-    const isPeerKnown = peer.presence === 'up' || peer.presence === 'left' || fencing.proof !== undefined;
+    // An absent peer may have been told that the resource has stopped, and this node would start it after the stop.
+    const isPeerKnown = peer.presence === 'up' || fencing.proof !== undefined;
     for (const group of node.groups) {
       const { key, ownership } = group;
       const isStuck = ownership === 'stopping' || ownership === 'stopFailed';

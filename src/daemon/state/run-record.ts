@@ -24,7 +24,7 @@ export interface RunRecord {
   begin(): Predecessor | undefined;
   /** Called before this daemon ends on purpose. */
   end(kind: 'stop' | 'restart'): void;
-  /** Notes that this daemon still runs, at most once a second. The agent host knows that too, but may die with it. */
+  /** Notes that this daemon still runs, about once a second. The agent host knows that too, but may die with it. */
   noteAlive(): void;
   acknowledgeCrashes(): void;
   alarms(): readonly DaemonAlarm[];
@@ -51,6 +51,8 @@ interface StoredRun {
 }
 
 const fileBytesMax = 4096;
+/** It is below a second, because a keepalive may be less late than the one before it. */
+export const aliveIntervalUs: Microseconds = 0.9 * usPerSecond;
 
 export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }: RunRecordParts): RunRecord {
   const file = join(runDir, 'daemon.json');
@@ -93,7 +95,7 @@ export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }
     },
     noteAlive() {
       const aliveUs = clock.nowUs();
-      if (end.kind !== 'crash' || aliveUs < (end.aliveUs ?? processStartedUs) + usPerSecond) return;
+      if (end.kind !== 'crash' || aliveUs < (end.aliveUs ?? processStartedUs) + aliveIntervalUs) return;
       end = { kind: 'crash', aliveUs };
       try {
         replace();

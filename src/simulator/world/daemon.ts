@@ -17,6 +17,7 @@ import type { NodeCommand } from '../../core/node/events.ts';
 import { recordsAlive } from '../../core/node/fencing/predecessor.ts';
 import { peerWriteMs } from '../../daemon/driver/effect-executor.ts';
 import type { StoredRecords } from '../../daemon/state/records.ts';
+import { aliveIntervalUs } from '../../daemon/state/run-record.ts';
 import type { GuardianCredentials, HostHello, InventoryEntry, OperationResult } from '../../ports/agents.ts';
 import { modelOf } from '../checkers/reference-checker.ts';
 import type { ReferenceModel } from '../checkers/reference-model.ts';
@@ -349,7 +350,7 @@ export class Daemon {
       case 'transmit':
         return world.network.transmit(machine.index, effect.link, effect.bytes);
       case 'keepaliveSent':
-        if (recordsAlive(this.engine.node) && machine.clock() >= this.aliveUs + 1_000_000)
+        if (recordsAlive(this.engine.node) && machine.clock() >= this.aliveUs + aliveIntervalUs)
           this.aliveUs = machine.clock();
         return machine.host?.keepaliveSent();
       // The deadtime that the peer now applies to this node, from which the guardian computes when to act.

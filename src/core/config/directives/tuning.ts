@@ -83,6 +83,7 @@ export const tuningDirectives = [
     ...common,
     name: 'guardian_margin',
     setting: 'guardianMarginMs',
+    passedTo: ['node'],
     shape: { kind: 'time', minimumMs: 1, auto: true },
     usage: 'time|auto',
     default: 'auto',

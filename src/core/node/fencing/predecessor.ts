@@ -13,6 +13,7 @@
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
+import { guardianMarginMs } from '../../config/runtime/guardian-margin.ts';
 import type { HostHello } from '../agents.ts';
 import type { NodeEvent } from '../events.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
@@ -66,7 +67,7 @@ function followsClosely(
   { options }: NodeState,
   contact: PeerContact,
   { end, followedUs }: Predecessor,
-  { lastBeatUs, promisedDeadtimeMs = 0 }: HostHello,
+  { lastBeatUs, promisedDeadtimeMs = 0, guardianActed }: HostHello,
 ): boolean {
   const isWithin = (sinceUs: Microseconds, limitUs: Microseconds): boolean => followedUs - sinceUs <= limitUs;
   const deadtimeUs = Math.max(options.deadtimeMs, promisedDeadtimeMs) * usPerMs;
@@ -79,8 +80,15 @@ function followsClosely(
       return isPending && isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
     case 'restart':
       return isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
-    case 'crash':
-      return isPending || [lastBeatUs, end.aliveUs ?? 0].some((atUs) => atUs > 0 && isWithin(atUs, deadtimeUs));
+    case 'crash': {
+      // The peer takes over at the guardian's report. A guardian that has died cannot say whether it has sent one.
+      const marginUs = (options.guardianMarginMs || guardianMarginMs(options.deadtimeMs)) * usPerMs;
+      const isRecent =
+        lastBeatUs > 0
+          ? isWithin(lastBeatUs, deadtimeUs)
+          : end.aliveUs !== undefined && isWithin(end.aliveUs, deadtimeUs - marginUs);
+      return isPending || (isRecent && !guardianActed);
+    }
   }
 }
 

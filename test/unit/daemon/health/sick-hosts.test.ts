@@ -408,6 +408,19 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
         expect(await endure(pair, 'node1', undefined, 90)).toBe(moved);
       }));
 
+    it('is not repeated if a peer that had left has returned behind cut links', () =>
+      withFailedStop(async (pair) => {
+        await pair.stop('node2');
+        pair.cutDevices.add('eth0').add('eth1');
+        await pair.start('node2');
+        await pair.pass(25_000);
+        pair.shared.faults.clear();
+        pair.machines.node1.running.clear();
+        await must(pair, 'cleanup');
+        await pair.pass(5000);
+        expect(await endure(pair, 'node1', undefined, 60)).toBe(moved);
+      }));
+
     it('is repeated when a silent peer returns long after the recovery', () =>
       withFailedStop(async (pair) => {
         pair.cutPower('node2');

@@ -58,6 +58,12 @@ describe('the run record', () => {
     expect(daemon().begin()?.end.kind).toBe('stop');
   });
 
+  it('does not skip a keepalive that is a little earlier than a second after the last one', () => {
+    const first = begun();
+    for (nowUs of [5_000_900, 6_000_300]) first.noteAlive();
+    expect(daemon().begin()?.end).toEqual({ kind: 'crash', aliveUs: expect.closeTo(6_000_300, -2) });
+  });
+
   it('keeps crashes across restarts until they are acknowledged', () => {
     begun();
     begun();
