@@ -61,9 +61,11 @@ export async function standby(pair: Pair, node: string, isForced: boolean): Prom
   const { before, mode } = pair;
   const peer = peerOf(before, node);
   const changed = !isInStandby(before, node);
-  const leaving = unitsOf(before).filter((unit) =>
-    isManaged(unit) ? unit.nodes.join() === node : isActiveOn(unit, node),
-  );
+  // Without its peer, the node is also needed for the units that it has yet to take over.
+  const isAlone = before.nodes.every(({ name, online }) => online === (name === node));
+  const needsNode = ({ nodes, members }: Unit): boolean =>
+    nodes.join() === node || (isAlone && members.some(({ shouldRun }) => shouldRun));
+  const leaving = unitsOf(before).filter((unit) => (isManaged(unit) ? needsNode(unit) : isActiveOn(unit, node)));
   const obstacle = obstacleToMove(before, leaving, peer) ?? mode.obstacleToStandby(leaving, node);
   if (obstacle !== undefined && changed && !isForced) return failure('standby-refused', { ...obstacle, node });
   for (const unsafe of unsafeMoves(before.resources, node)) pair.note(describe(unsafe).what);

@@ -20,6 +20,8 @@ export interface DrbdPeer {
   readonly isUp: boolean;
   /** It is online, and its agent offers its copy for promotion. */
   readonly hasCurrentCopy?: boolean;
+  /** It is online, and in standby. */
+  readonly isInStandby?: boolean;
   readonly sickness?: Sickness | undefined;
 }
 
@@ -62,6 +64,8 @@ function stateOf(drbd: DrbdState, owner: DrbdOwner, peer: DrbdPeer): Omit<Replic
     return { state: 'disconnected', detail: `${words} ${cause}` };
   }
   const detail = `Its copy may lack writes, and is not promoted before it has connected to the peer's. ${words}`;
+  const online = ` The other copy is stopped, because ${peer.name} is in standby. Run "pairbeat online ${peer.name}".`;
+  if (peer.isInStandby) return { state: 'waiting', detail: detail + online };
   const force =
     drbd.disk === 'Inconsistent' || peer.hasCurrentCopy ? '' : advise('promote', "If the peer's copy is lost for good");
   return { state: 'waiting', detail: detail + force };

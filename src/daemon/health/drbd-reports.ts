@@ -22,16 +22,20 @@ import { damageAttribute, type MarkerName, markerPath, scoreAttribute } from '..
 import { drbdMinorsOf, minorsOf, readDrbdState } from '../../io/health/drbd.ts';
 import { orElse } from '../../io/health/kernel-files.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { Outline } from '../../ports/outlook.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { procedureCapability } from '../../protocol/procedures.ts';
 import type { Activity } from '../activity.ts';
 import type { Driver } from '../driver/driver.ts';
+import { isSetToStandby } from '../status/model-resources.ts';
 
 export interface DrbdReportParts {
   readonly engine: Pick<Engine, 'node' | 'transport'>;
   readonly directories: Pick<Directories, 'runDir'>;
-  readonly crm?: { readonly calls: Readonly<Record<string, AgentCall>> } | undefined;
+  readonly crm?:
+    | { readonly calls: Readonly<Record<string, AgentCall>>; readonly outline?: Outline | undefined }
+    | undefined;
   readonly clock: Pick<Clock, 'nowUs'>;
   readonly driver: Pick<Driver, 'command'>;
   readonly drbd?: { minorsOf(resource: string): number[]; readDrbdState(minor: number): DrbdState | undefined };
@@ -73,6 +77,7 @@ function attributesOf(
     name: options.peer,
     isUp,
     hasCurrentCopy: isUp && Number(attributes.peer.get(scoreAttribute(written))) > 0,
+    isInStandby: isUp && isSetToStandby(engine.node, parts.crm?.outline, options.peer),
     sickness: sickness?.stage === 'recovering' ? undefined : sickness,
   };
   const held = minors.flatMap((minor) => heldWrites(waits.get(minor), peer, nowMs));

@@ -107,6 +107,15 @@ describe.each([
     }),
   );
 
+  it('refuses the standby of a node that is about to take over from its lost peer', () =>
+    withMode(async (pair) => {
+      pair.fail('node2', 'ip', 'start', 'hang');
+      pair.fail('node2', 'mail', 'start', 'hang');
+      pair.cutPower('node1');
+      await pair.pass(4000);
+      expect(await run(pair, 'node2', 'standby')).toBe('standby-refused');
+    }));
+
   it('ends a move when the unit has answered for a stable time, and at once without a unit', () =>
     withMode(async (pair) => {
       const cases: [string, Health, number, number][] = [

@@ -58,6 +58,9 @@ describe('the report', () => {
   it('advises no forced promotion beside a current copy, and blames no link beside a sick peer', () => {
     const outdated = drbdState('WFConnection Secondary/Unknown Outdated/DUnknown');
     expect(drbdReport(outdated, owner, { ...peer, hasCurrentCopy: true }).detail).not.toContain('volume promote');
+    expect(drbdReport(outdated, owner, { ...peer, isInStandby: true }).detail).toMatch(
+      /DUnknown. The other copy is stopped, because node2 is in standby. Run "pairbeat online node2".$/,
+    );
     const alone = drbdState('WFConnection Primary/Unknown UpToDate/Outdated');
     expect(drbdReport(alone, owner, { ...peer, sickness }).detail).toMatch(
       /Outdated. On node2, the disk of data does not/,
