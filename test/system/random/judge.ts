@@ -51,6 +51,7 @@ function commandsIn(status: string): string[] {
 const lockSocket: RegExp = /\/run\/heartbeat\/\S*\.lock$/m;
 /** A line of a stack trace. The log shows its line breaks as they are, or escaped. */
 const ownStack: RegExp = /\s at [^\n]*\/pairbeat\/[^\n]*:\d+:\d+/;
+const unreadableCode: RegExp = /ERR_MODULE_NOT_FOUND|EIO: i\/o error, open '\/usr\/lib\/pairbeat\/dist\//;
 
 export class Judge {
   readonly violations: Violation[] = [];
@@ -304,7 +305,7 @@ export class Judge {
       // A program cannot load the rest of itself from a disk that has just failed.
       const hasLostDisk = this.#actions.cards.includes(cards['failed-disk']!) && this.#actions.struck.has(host);
       if (code === 124) this.#violate('command', `"${line}" does not end.`);
-      else if (hasLostDisk && stderr.includes('ERR_MODULE_NOT_FOUND')) continue;
+      else if (hasLostDisk && unreadableCode.test(stderr)) continue;
       else if (/\n\s+at .*:\d+:\d+/.test(stderr)) this.#violate('command', `"${line}" has crashed: ${stderr}`);
       else if (wasAlone && code !== 0 && code !== invocation.otherSuccess)
         this.#violate('command', `"${line}" fails on a healthy pair: ${stdout}${stderr}`);
