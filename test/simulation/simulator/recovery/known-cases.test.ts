@@ -8,9 +8,9 @@ it.each([
   ['stops a clone unasked', 'one-way-link@passive service-restart@active crm none accident-first node1 promotable', []],
   ['does so for both nodes', 'one-way-link@active pair-restart@passive crm none accident-first node1 promotable', []],
   [
-    'names the command behind a one-way link',
+    'needs no command after both processes were killed',
     'one-way-link@active all-killed@active crm device accident-first node1 addresses',
-    ['peer-may-be-newer'],
+    [],
   ],
   [
     'delays the fencing by the idle node',

@@ -4,6 +4,7 @@ import type { HostHello } from '../../../../../src/core/node/agents.ts';
 import type { DaemonEnd, PeerContact } from '../../../../../src/core/node/fencing/predecessor-state.ts';
 import { quorumOf } from '../../../../../src/core/node/quorum.ts';
 import { protectionOf } from '../../../../../src/core/node/status/protection.ts';
+import { waitOf } from '../../../../../src/core/node/status/waits.ts';
 import { TwoNodes } from '../two-nodes.ts';
 import { evidenceOf, fencing, hasLogged, lastProof, type Pair, pairWith } from './fenced-pair.ts';
 
@@ -173,6 +174,18 @@ describe('a restarted daemon does not fence', () => {
     restart(pair, { end: 'stop', meanwhile: () => cutOffHealthyPeer(pair) }).run(100);
     pair.records.push(...outdated);
     expect(fences(restart(pair).run(10_000)).filter((deed) => deed.startsWith('node1'))).toEqual([]);
+  });
+});
+
+it('a daemon that has inherited nothing names the command that ends its wait behind a one-way link', () => {
+  const pair = pairWith();
+  cutOffHealthyPeer(pair);
+  pair.network = (from) => from === 'node2';
+  restart(pair, { hello: { lastBeatUs: 0 } }).restartDaemon('node2', { lastBeatUs: 0 });
+  const node = nodeOf(pair.run(10_000));
+  expect(waitOf(node, node.groups[0]!)).toEqual({
+    reason: 'node2 does not hear this node',
+    remedy: expect.stringContaining('"pairbeat confirm-off node2'),
   });
 });
 
