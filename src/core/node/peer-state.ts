@@ -25,8 +25,6 @@ export interface GuardianStatement {
   readonly holds: readonly GuardianHold[];
   readonly heardUs: Microseconds;
   readonly untilUs: Microseconds;
-  /** When `holds` last changed. A checkpoint of release 1.3.0 lacks it. */
-  readonly changedUs?: Microseconds | undefined;
 }
 
 /** What the guardian's report says about one group. */

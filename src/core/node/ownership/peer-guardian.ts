@@ -2,7 +2,7 @@
  * Handles the reports of the peer's guardian: the process that stops the peer's resources when its daemon has died or
  * hangs, and sends the list of groups that it still holds. The ownership gate uses the verdict for each group.
  *
- * While the guardian is stopping a group, this node waits (but see `isStuck`). A group that it no longer lists has
+ * While the guardian is stopping a group, this node waits, however long that takes. A group that it no longer lists has
  * stopped for good, and may start here at once. A failed stop counts like any other (safety rule S9, a failed stop
  * blocks every start). A report that is not repeated within the deadtime no longer makes this node wait, and the rules
  * for a silent peer apply.
@@ -21,20 +21,15 @@
  */
 
 import { arm } from '../../base/timers.ts';
-import { usPerSecond } from '../../base/types.ts';
-import { isHealthFailoverOn } from '../../health/report.ts';
 import { anyGroup, reportValidUntilUs } from '../../transport/liveness/guardian-report.ts';
 import type { GuardianHold } from '../../transport/liveness/guardian-state.ts';
 import { type HoldState, stateOfHold } from '../../transport/liveness/guardian-state.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
-import type { GuardianStatement, GuardianVerdict } from '../peer-state.ts';
-import { type NodeState, needsProof } from '../state.ts';
+import type { GuardianVerdict } from '../peer-state.ts';
+import type { NodeState } from '../state.ts';
 import type { OwnershipRecord } from './ownership-record.ts';
 import { noteUnmanaged, unmanagedAtPeer } from './unmanaged-at-peer.ts';
-
-/** A disk that does not answer for so long makes a host sick too. */
-const stuckAfterUs = 20 * usPerSecond;
 
 export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent, { type: 'guardianReport' }>): void {
   const { peer, nowUs } = state;
@@ -47,9 +42,7 @@ export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent,
   const before = peer.guardian;
   // The peer's deadtime is 0 until it has advertised one, so our own is used instead.
   const untilUs = reportValidUntilUs(nowUs, peer.deadtimeMs === 0 ? state.options.deadtimeMs : peer.deadtimeMs);
-  const hasChanged = before === undefined || textOf(before.holds) !== textOf(holds);
-  const changedUs = hasChanged ? nowUs : before.changedUs;
-  peer.guardian = { generation, incarnation, certain, holds, heardUs: nowUs, untilUs, changedUs };
+  peer.guardian = { generation, incarnation, certain, holds, heardUs: nowUs, untilUs };
   // This timer has no handler. It only makes the rules run when the report expires.
   arm(state.timers, 'guardian', untilUs);
   // A guardian that has lost its record of what runs does not know what was left running. Any other guardian lists the
@@ -61,7 +54,7 @@ export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent,
     // A repeated report must not undo an administrator's cleanup.
     if (before?.certain !== true || holdStateIn(before.holds, key) !== ownership) updateFailedStop(group, ownership);
   }
-  if (hasChanged) logGuardianProgress(state, holds);
+  if (before === undefined || textOf(before.holds) !== textOf(holds)) logGuardianProgress(state, holds);
 }
 
 /** Ends the alarm when the guardian's report expires. This runs in every round of the rules. */
@@ -78,8 +71,7 @@ export function settleGuardian(state: NodeState): void {
  * Returns what the guardian's report means for one group at this moment: `stopped` permits a start here, `stopping`
  * makes it wait, and `unknown` leaves the decision to the rules for a silent peer.
  */
-export function guardianVerdict(state: NodeState, { key, isSentToPeer }: OwnershipRecord): GuardianVerdict {
-  const { peer, nowUs } = state;
+export function guardianVerdict({ peer, nowUs }: NodeState, { key, isSentToPeer }: OwnershipRecord): GuardianVerdict {
   const { guardian } = peer;
   if (guardian === undefined) return 'unknown';
   const isCurrent = nowUs < guardian.untilUs;
@@ -90,18 +82,8 @@ export function guardianVerdict(state: NodeState, { key, isSentToPeer }: Ownersh
   // (`isSentToPeer`).
   if (ownership === undefined) return isSentToPeer === true ? 'unknown' : 'stopped';
   if (ownership === 'stopFailed') return 'stopFailed';
-  return isCurrent && !isStuck(state, guardian) ? 'stopping' : 'unknown';
+  return isCurrent ? 'stopping' : 'unknown';
 }
-
-/**
- * A host whose daemon does not return and whose stops do not end is sick, and has no daemon to report that. So it is fenced
- * like a silent peer. With a witness, the end of the lease would count as proof, although the reports show that the host runs.
- */
-const isStuck = (state: NodeState, { heardUs, changedUs = heardUs }: GuardianStatement): boolean =>
-  heardUs >= changedUs + stuckAfterUs &&
-  state.lease === undefined &&
-  needsProof(state) &&
-  isHealthFailoverOn(state.attributes.hidden);
 
 /** Returns whether the guardian is stopping or has stopped every group, so that the peer need not be fenced. */
 export function isGuardianStoppingAll(state: NodeState): boolean {

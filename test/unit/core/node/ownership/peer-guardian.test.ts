@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { settingAttribute } from '../../../../../src/core/health/report.ts';
 import type { GuardianHold } from '../../../../../src/core/transport/liveness/guardian-state.ts';
 import { holdOf } from '../../../../../src/core/transport/liveness/guardian-state.ts';
-import { fencing } from '../fencing/fenced-pair.ts';
 import { LoneNode } from '../lone-node.ts';
 
 /** Delivers a report of the guardian of node1, whose daemon has died. */
@@ -24,31 +22,6 @@ const standby = (): LoneNode => {
   return node;
 };
 const stopping: GuardianHold = holdOf('vip', 'stopping');
-
-describe('a guardian whose stops make no progress, as on a hung disk', () => {
-  /** Repeats the reports for this long, and returns whether the node has then begun to fence or to start. */
-  function actsAfter(node: LoneNode, seconds: number, holds = [stopping]): boolean {
-    for (let times = 0; times < seconds * 5; times++) guardianReports(node.pass(200), holds);
-    return node.state.fencing.attempt !== undefined || node.state.fencing.history.length + node.changes.length > 0;
-  }
-  function waiting(options: object, setting: string): LoneNode {
-    const node = LoneNode.settled(options, 'node2').peerReports({ vip: 'running' });
-    node.command({ verb: 'attribute', name: settingAttribute, value: `1 ${setting} stored`, isHidden: true });
-    return guardianReports(node.forget(), [stopping, holdOf('other', 'stopping')]).silent();
-  }
-
-  it('is fenced 20 s after its last finished stop', () => {
-    const node = waiting({ fencing }, 'on');
-    expect(actsAfter(node, 15, [stopping, holdOf('other', 'stopping')])).toBe(false);
-    expect([actsAfter(node, 19), actsAfter(node, 2)]).toEqual([false, true]);
-    expect(node.changes).toEqual([]);
-  });
-
-  it.each([
-    ['without fencing', {}, 'on'],
-    ['if health-failover is off', { fencing }, 'off'],
-  ])('is waited for %s', (_, options, setting) => expect(actsAfter(waiting(options, setting), 60)).toBe(false));
-});
 
 describe('a node that receives reports from the guardian of its peer', () => {
   it('waits while a group is still stopping, however long, and starts it as soon as it has stopped', () => {
