@@ -79,7 +79,7 @@ function followsClosely(
       // A peer that was in contact has received the shutdown message and owns everything.
       return isPending && isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
     case 'restart':
-      return isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
+      return (isPending || !guardianActed) && isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
     case 'crash': {
       // The peer takes over at the guardian's report. A guardian that has died cannot say whether it has sent one.
       const marginUs = (options.guardianMarginMs || guardianMarginMs(options.deadtimeMs)) * usPerMs;

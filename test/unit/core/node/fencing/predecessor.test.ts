@@ -154,6 +154,7 @@ describe('a restarted daemon does not fence', () => {
     ['a crash that is longer ago than the deadtime', { downMs: 400 }],
     ['a crash at an unknown time', { hello: { lastBeatUs: 0 } }],
     ['a crash at which the guardian has acted', { hello: { guardianActed: true }, notesAlive: true }],
+    ['a restart during which the guardian has acted', { end: 'restart', hello: { guardianActed: true } }],
     ['a crash at which a lost guardian may have acted', { downMs: 280, hello: { lastBeatUs: 0 }, notesAlive: true }],
   ])('after %s, because the peer may be the rightful owner by now', (_, how) => {
     const pair = pairWith();
