@@ -108,6 +108,15 @@ describe('a restarted daemon fences a hung peer', () => {
     expect(fences(pair.run(600))).toHaveLength(attempts);
   });
 
+  it.each([
+    [0, 1],
+    [200, 0],
+  ])('only until the margin of a lost guardian (guardian_margin %i ms: %i attempts)', (guardianMarginMs, attempts) => {
+    const pair = TwoNodes.settled({ fencing, guardianMarginMs });
+    restart(pair, { downMs: 150, hello: { lastBeatUs: 0 }, notesAlive: true, meanwhile: () => hang(pair) });
+    expect(fences(pair.run(600))).toHaveLength(attempts);
+  });
+
   it('after several crashes in a row', () => {
     const pair = restart(restart(restart(hang(pairWith())).run(100)).run(100));
     expect(pair.run(600).operations).toEqual(fenceThenStart);
